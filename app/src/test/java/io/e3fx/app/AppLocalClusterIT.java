@@ -275,6 +275,7 @@ class AppLocalClusterIT {
         driver.await("v2 is open", () -> driver.showsPartly("Authentication is disabled"));
         driver.switchTo(ApiVersion.V3);
         driver.await("v3 is open", START, () -> driver.showsPartly("Authentication is disabled"));
+        assertThat(known().readStatus().layout().settings().security().auth()).isFalse();
     }
 
     private void copiedCommandsOmitOutdatedPassword() throws Exception {

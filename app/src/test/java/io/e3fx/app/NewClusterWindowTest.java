@@ -36,6 +36,7 @@ class NewClusterWindowTest extends KitWindow {
             restart(() -> {});
             driver.click("#menu-local-demo");
             driver.click("#settings-local-demo");
+            driver.expect("the advice", () -> driver.showsPartly("e3fx env demo"));
             driver.enter("#cluster-port", "80");
             driver.click("#dialog-action");
             driver.expect("the error", () -> driver.showsPartly("Enter a port from 1024 to 65514"));

@@ -30,7 +30,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -277,8 +276,8 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
 
     /** Stores the settings of the stopped cluster. {@code done} receives the error, if any. */
     public void configure(
-            Optional<MemberMemory> memory, List<String> flags, OptionalInt moveTo, Consumer<Optional<String>> done) {
-        poll.change(() -> new KnownCluster(folder()).configure(memory, flags, moveTo), problem -> {
+            Optional<MemberMemory> memory, List<String> flags, int firstPort, Consumer<Optional<String>> done) {
+        poll.change(() -> new KnownCluster(folder()).configure(memory, flags, firstPort), problem -> {
             if (problem.isEmpty()) {
                 failure.set(Optional.empty());
             }

@@ -21,6 +21,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.ClusterMove;
+import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.recovery.Backup;
 import java.nio.file.Path;
 import java.util.List;
@@ -174,6 +175,7 @@ final class LocalCommands implements LocalRow.Actions {
             PortField port = new PortField(free, texts);
             new Form(host.window(), Icon.CLUSTER, texts, "moveCluster", cluster.name())
                     .add(port)
+                    .paragraph(moveHint(cluster))
                     .focusing(port.input())
                     .require(port.input(), () -> port.value(members).isPresent(), port.error(members))
                     .submit(done -> cluster.move(port.value(members).orElseThrow(), problem -> {
@@ -188,26 +190,29 @@ final class LocalCommands implements LocalRow.Actions {
     @Override
     public void configure(LocalViewModel cluster) {
         int members = cluster.state().members().size();
-        OptionalInt current =
-                OptionalInt.of(cluster.state().endpoints().getFirst().uri().getPort());
-        PortField port = new PortField(current, texts);
+        int current = cluster.state().endpoints().getFirst().port();
+        PortField port = new PortField(OptionalInt.of(current), texts);
         MemoryField memory = new MemoryField(cluster.state().settings().memory(), texts);
         FlagsField flags = new FlagsField(cluster.state().settings().memberFlags(), texts);
         new Form(host.window(), Icon.CLUSTER, texts, "clusterSettings", cluster.name())
                 .add(memory)
                 .add(flags)
                 .add(port)
+                .paragraph(moveHint(cluster))
                 .require(port.input(), () -> port.value(members).isPresent(), port.error(members))
                 .focusing(memory.input())
                 .submit(done -> {
-                    OptionalInt moveTo =
-                            port.value(members).equals(current) ? OptionalInt.empty() : port.value(members);
+                    int firstPort = port.value(members).orElseThrow();
                     try {
-                        cluster.configure(memory.value(), flags.value(), moveTo, done);
+                        cluster.configure(memory.value(), flags.value(), firstPort, done);
                     } catch (IllegalArgumentException _) {
                         done.accept(Optional.of(texts.get("clusterMemory.invalid")));
                     }
                 });
+    }
+
+    private String moveHint(LocalViewModel cluster) {
+        return texts.get("moveCluster.shells", ClusterName.commandLine("env", cluster.name()));
     }
 
     @Override

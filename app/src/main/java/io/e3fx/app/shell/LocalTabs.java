@@ -6,6 +6,7 @@ import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.LocalLogin;
 import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.shell.workspace.ClusterPages;
 import io.e3fx.app.shell.workspace.ClusterViewModel;
@@ -165,7 +166,7 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         window.showStatus();
     }
 
-    /** Replaces the pages from before a reset or restore. Waits for open dialogs, which may belong to those pages. */
+    /** Replaces the pages from before a reset, a restore or {@code up --auth}. Waits for open dialogs, which may belong to those pages. */
     private void renewOutdated(LocalViewModel cluster) {
         if (!outdated(cluster).isEmpty()) {
             Dialogs.afterLastCloses(
@@ -177,8 +178,19 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
 
     private List<ClusterPages> outdated(LocalViewModel cluster) {
         return pagesOf(cluster).stream()
-                .filter(pages -> isReady(cluster) && connection(cluster).isOutdated(pages.access()))
+                .filter(pages -> isReady(cluster)
+                        && (connection(cluster).isOutdated(pages.access()) || lacksStoredLogin(cluster, pages)))
                 .toList();
+    }
+
+    private boolean lacksStoredLogin(LocalViewModel cluster, ClusterPages pages) {
+        boolean isGuest = pages.all().stream()
+                .allMatch(
+                        page -> page.cluster().session().access().credentials().isEmpty());
+        boolean isMain = window.tabs().mainOf(cluster).equals(Optional.of(pages));
+        return isGuest
+                && isMain
+                && cluster.state().connection().filter(LocalLogin::usesFile).isPresent();
     }
 
     /** The main tab uses the stored login. A tab that was opened as another user keeps that user. */

@@ -1,12 +1,13 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.client.Credentials;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import java.io.IOException;
 import java.time.Duration;
@@ -44,11 +45,12 @@ public final class AppCluster {
         return !files.isDetached();
     }
 
-    /** Throws unless the cluster already has the requested settings, which only its owner could store. */
+    /** Throws unless the cluster already has the requested settings. Apart from auth, only its owner could store them. */
     public void requireSettings(ClusterSpec requested) throws ClusterException {
         ClusterRecord stored = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
         ClusterOpening.requireCompatible(stored, requested);
-        if (!stored.settings().changedBy(requested).equals(stored.settings())) {
+        ClusterSettings wanted = stored.settings().changedBy(requested);
+        if (!wanted.equals(stored.settings().withAuth(wanted.security().auth()))) {
             throw new ClusterException("the app is running this cluster with other settings: stop it with '"
                     + ClusterName.commandLine("down", cluster.name()) + "' before you change them");
         }
@@ -71,15 +73,12 @@ public final class AppCluster {
         setup.requireFinished();
     }
 
-    /** Enables auth with the stored password, in case the user has disabled it or changed the password. */
+    /** Enables auth with the stored password, or with a new one if none is stored. */
     public void restoreAuth() throws ClusterException, IOException, InterruptedException {
-        Credentials root = cluster.readStatus()
-                .layout()
-                .access()
-                .credentials()
-                .orElseThrow(() -> new ClusterException(
-                        "root's password is not stored: omit --auth, or stop the cluster first to get a new password"));
-        AuthSetup.enable(cluster, root.password());
+        ClusterSecrets secrets =
+                new ClusterSecrets(cluster.readStatus().layout().access());
+        AuthSetup.enable(cluster, secrets.storedOrNewPassword());
+        new AuthRecord(cluster.folder()).set(true);
     }
 
     private void start(List<String> members, NodeRuntime runtime) throws ClusterException, InterruptedException {

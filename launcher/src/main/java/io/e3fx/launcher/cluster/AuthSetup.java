@@ -3,7 +3,6 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.admin.AdminClient;
-import io.e3fx.files.AtomicFile;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -31,18 +30,15 @@ public final class AuthSetup {
 
     private AuthSetup() {}
 
-    /** Enables auth, and waits until every ready member enforces it. The cluster must have been created with auth. */
+    /** Enables auth, and waits until every ready member enforces it. The cluster's record must have auth. */
     public static void run(LocalCluster cluster) throws ClusterException, InterruptedException {
         LocalAccess access = cluster.layout().access();
         long end = System.nanoTime() + DEADLINE.toNanos();
         while (true) {
             try {
-                if (access.credentials().isEmpty()) {
-                    new ClusterSecrets(access).generatePassword();
-                }
-                enable(serving(cluster), access.credentials().orElseThrow().password());
-                AtomicFile.write(
-                        new ClusterSecrets(access).authMarker(), "Without this file, the next start enables auth.\n");
+                ClusterSecrets secrets = new ClusterSecrets(access);
+                enable(serving(cluster), secrets.storedOrNewPassword());
+                secrets.markAuthEnabled();
                 return;
             } catch (IOException e) {
                 throw ClusterOpening.unusable(access.folder(), e);

@@ -72,9 +72,13 @@ public record ClusterAddresses(ClusterLayout own, List<MemberLayout> taken) {
                 .toList();
     }
 
-    /** Returns options that treat the taken ports as closed, because the member list still advertises them. */
-    public ClientOptions guard(ClientOptions options) {
-        if (taken.isEmpty()) {
+    /**
+     * Returns options that treat the taken ports as closed, because the member list still advertises them.
+     *
+     * @param former further addresses to treat as closed
+     */
+    public ClientOptions guard(ClientOptions options, List<Endpoint> former) {
+        if (taken.isEmpty() && former.isEmpty()) {
             return options;
         }
         LocalPorts vacated = new LocalPorts(
@@ -84,6 +88,7 @@ public record ClusterAddresses(ClusterLayout own, List<MemberLayout> taken) {
                         .map(Endpoint::new)
                         .toList());
         vacated.vacate(taken.stream().map(MemberLayout::endpoint).toList());
+        vacated.vacate(former);
         return options.withEnvironment(options.environment().following(vacated));
     }
 }

@@ -40,18 +40,20 @@ public final class ClusterMove {
     /**
      * Moves the cluster. Does nothing if its ports already start at {@code firstPort}, even if it is running.
      *
+     * @return whether it has moved
      * @throws ClusterException if the cluster is missing or running, a port is taken, or a membership change is unfinished
      */
-    public static void run(KnownCluster cluster, int firstPort) throws ClusterException, InterruptedException {
+    public static boolean run(KnownCluster cluster, int firstPort) throws ClusterException, InterruptedException {
         ClusterFiles files = new ClusterFiles(cluster.folder());
         ClusterRecord stored = record(files);
         if (stored.firstPort() == firstPort
                 && stored.members().getFirst().ports().peerPort() == firstPort + 1) {
-            return;
+            return false;
         }
         try (FileChannel _ = OwnerLock.acquire(files)) {
             ClusterOpening.requireStopped(files, cluster.name());
             save(files, record(files), firstPort);
+            return true;
         } catch (IOException e) {
             throw ClusterOpening.unusable(cluster.folder(), e);
         }

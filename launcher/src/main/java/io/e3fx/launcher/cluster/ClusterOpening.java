@@ -16,6 +16,7 @@ import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.Security;
 import io.e3fx.os.SystemError;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -140,6 +141,12 @@ record ClusterOpening(
             requireCompatible(stored.get(), spec);
             ClusterRecord cluster = stored.get().with(stored.get().settings().changedBy(spec));
             requireListenChangeable(files, stored.get(), cluster);
+            Security before = stored.get().settings().security();
+            if (spec.security().auth() && !before.auth()) {
+                new AuthRecord(folder).keepDefaultApi(before);
+                // Without the marker, starting members reject clients until auth is enabled.
+                Files.deleteIfExists(secrets(folder, cluster).authMarker());
+            }
             if (!cluster.equals(stored.get())) {
                 files.save(cluster);
             }
@@ -160,6 +167,9 @@ record ClusterOpening(
             ClusterRecord cluster = plan.applyTo(wanted).with(settings.withNewToken());
             Seeding.begin(files, spec);
             Files.deleteIfExists(secrets(folder, cluster).authMarker());
+            if (!spec.security().equals(Security.NONE)) {
+                Files.deleteIfExists(files.defaultApiFile());
+            }
             Files.deleteIfExists(files.initialSnapshot());
             if (spec.snapshot().isPresent()) {
                 spec.snapshot().get().copyTo(files.initialSnapshot());

@@ -302,9 +302,9 @@ public final class KnownCluster {
         throw problem;
     }
 
-    /** Returns root's stored login, after trying it in these APIs if the cluster has a quorum. Updates curl's copy of it. */
+    /** Returns root's stored login, after trying it in these APIs if the cluster has a quorum. Updates curl's copy of it, and the {@link AuthRecord}. */
     public RootLogin login(ClusterStatus observed, ApiVersion... apis) throws IOException, InterruptedException {
-        return StoredPassword.login(observed, apis);
+        return StoredPassword.login(new AuthRecord(folder).reconcile(observed), apis);
     }
 
     /**
@@ -313,8 +313,15 @@ public final class KnownCluster {
      *
      * @return the login, with its file if it is stored
      */
-    public Credentials updateLogin(Credentials root, boolean stores) throws IOException {
-        return StoredPassword.update(folder, root, stores);
+    public Credentials updateLogin(Credentials root, boolean stores) throws ClusterException, InterruptedException {
+        ClusterStatus status = readStatus();
+        try {
+            Credentials login = StoredPassword.update(status.layout().access(), root, stores);
+            var _ = new AuthRecord(folder).reconcile(status);
+            return login;
+        } catch (IOException e) {
+            throw ClusterOpening.unusable(folder, e);
+        }
     }
 
     /** Reads the quota and alarms from the first member that responds in time, and checks whether the disk is full. */
@@ -337,10 +344,10 @@ public final class KnownCluster {
      * Stores the members' heap size, flags and ports for the next start of a stopped cluster.
      *
      * @param memory empty for the default
-     * @param moveTo the new first port, if the cluster is to move; see {@link ClusterMove}
+     * @param firstPort the first member's current client port, which it then keeps, or the port of a {@link ClusterMove}
      * @throws ClusterException if the cluster does not exist, is running, a flag is invalid, or its file cannot be written
      */
-    public void configure(Optional<MemberMemory> memory, List<String> flags, OptionalInt moveTo)
+    public void configure(Optional<MemberMemory> memory, List<String> flags, int firstPort)
             throws ClusterException, InterruptedException {
         var _ = ExtraFlags.check(flags);
         try (FileChannel _ = OwnerLock.acquire(files)) {
@@ -349,10 +356,11 @@ public final class KnownCluster {
             ClusterRecord changed = record.with(record.settings()
                     .withMemory(memory)
                     .changedBy(ClusterSpec.ANY.withMemberFlags(Optional.of(flags))));
-            if (moveTo.isPresent()) {
-                ClusterMove.save(files, changed, moveTo.getAsInt());
+            ClusterRecord.Entry first = changed.members().getFirst();
+            if (first.ports().clientPort() == firstPort) {
+                files.save(changed.with(first.preferringCurrentPort()));
             } else {
-                files.save(changed);
+                ClusterMove.save(files, changed, firstPort);
             }
         } catch (IOException e) {
             throw ClusterOpening.unusable(folder, e);

@@ -254,6 +254,9 @@ public final class LocalCluster implements AutoCloseable {
         if (setup.isPending()) {
             finishSetup();
         }
+        if (AuthRecord.mayLackAuth(layout.access())) {
+            var _ = new AuthRecord(layout.folder()).reconcile(new KnownCluster(layout.folder()).readStatus());
+        }
         changes.finishAll();
     }
 
@@ -535,15 +538,15 @@ public final class LocalCluster implements AutoCloseable {
         if (closed.get()) {
             throw new ClusterException("the cluster was closed: open it again");
         }
-        ClusterLayout changed = ClusterLayout.of(layout.folder(), next);
         try {
-            opening.files().save(next);
+            ClusterRecord saved = opening.files().saveKeepingAuth(next);
+            ClusterLayout changed = ClusterLayout.of(layout.folder(), saved);
             opening.files().saveOwner(changed.endpoints());
+            record = saved;
+            layout = changed;
         } catch (IOException e) {
             throw new ClusterException("cannot write " + ClusterException.reason(e), e);
         }
-        record = next;
-        layout = changed;
     }
 
     /** Returns the client for health checks, which has short timeouts. The caller must not close it. */

@@ -16,9 +16,7 @@ import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
-import io.e3fx.launcher.cluster.spec.Security;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +38,7 @@ public final class StoredPassword {
      */
     public static Optional<String> check(ClusterStatus cluster, ApiVersion... apis) throws InterruptedException {
         LocalAccess access = cluster.layout().access();
-        if (!Files.exists(access.passwordFile()) || !cluster.quorum().hasMajority()) {
+        if (!access.security().auth() || !cluster.quorum().hasMajority()) {
             return Optional.empty();
         }
         List<Endpoint> member = cluster.members().stream()
@@ -70,13 +68,13 @@ public final class StoredPassword {
         return new RootLogin(access.credentials(), Optional.empty());
     }
 
-    static Credentials update(Path folder, Credentials root, boolean stores) throws IOException {
-        LocalAccess access = new LocalAccess(folder, Security.NONE);
+    static Credentials update(LocalAccess access, Credentials root, boolean stores) throws IOException {
+        Optional<String> stored = access.storedCredentials().map(Credentials::password);
         Optional<String> password = Optional.of(root.password());
-        if (!access.credentials().map(Credentials::password).equals(password)) {
+        if (!stored.equals(password) && (stores || stored.isPresent())) {
             new ClusterSecrets(access).storePassword(stores ? password : Optional.empty());
         }
-        return access.credentials().orElse(root);
+        return access.storedCredentials().orElse(root);
     }
 
     /** Whether a cluster without a stored password rejects guests, as the copy of a backup with auth does. Blocks. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.launcher.cli.command.LocalClusterChecks;
+import io.e3fx.launcher.cli.etcdctl.LocalChecks;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cluster.AppCluster;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -55,6 +56,12 @@ class BesideOtherProgramIT {
             assertThat(run("up", "-d", "--members", "3").out()).contains("until the app quits");
             assertThat(cluster.endpoints()).hasSize(3);
             assertThat(cluster.isDetached()).isFalse();
+
+            assertThat(run("up", "-d", "--auth").out()).contains("The password of root is in");
+            assertThat(CommandRun.of(home, "etcdctl", "--endpoints", second, "put", "a", "1")
+                            .err())
+                    .contains("user name is empty");
+            assertThat(run("env", "-s", "sh").out()).contains("ETCDCTL_API=2", "ETCDCTL_USER=");
         }
     }
 
@@ -109,7 +116,7 @@ class BesideOtherProgramIT {
         PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         var _ = new LocalClusterChecks(
                         new Console(InputStream.nullInputStream(), out, out), Map.of("E3FX_HOME", home.toString()))
-                .guard(ClientOptions.defaults(), List.of(member.endpoint()), true);
+                .guard(ClientOptions.defaults(), List.of(member.endpoint()), LocalChecks.Source.DEFAULT);
         return bytes.toString(StandardCharsets.UTF_8);
     }
 

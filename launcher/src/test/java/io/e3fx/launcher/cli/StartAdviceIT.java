@@ -48,6 +48,8 @@ class StartAdviceIT {
                             .err())
                     .contains("--user", "--auth");
             run(etcdctl + (port + 20) + " --user root:plum get a");
+            run("up copy -d --auth");
+            assertThat(run("du -c copy").err()).isEmpty();
             assertThat(run("up other --auth -d -m 1 -p " + (port + 30), "--from", backup)
                             .err())
                     .isEmpty();

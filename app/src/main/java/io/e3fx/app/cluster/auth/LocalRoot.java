@@ -8,6 +8,7 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Role;
+import io.e3fx.launcher.cluster.AuthRecord;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
@@ -25,7 +26,7 @@ final class LocalRoot {
      * @param root the login, if the user has entered root's password
      * @param isShared whether the other keyspace accepts that login
      * @param otherFailure why the other keyspace may lack the change
-     * @param storeFailure why the stored password was not updated
+     * @param storeFailure why the stored password or the record of auth was not updated
      */
     record Result(
             Optional<Credentials> root,
@@ -50,7 +51,7 @@ final class LocalRoot {
             return Result.NONE;
         }
         if (action == Action.DISABLE) {
-            return new Result(Optional.empty(), false, repeat(new AccountChange.Disable()), Optional.empty());
+            return disable(cluster.get());
         }
         if (!action.takesRootPassword(selection, input.name())) {
             return Result.NONE;
@@ -64,11 +65,34 @@ final class LocalRoot {
             if (storesPassword || isShared) {
                 root = cluster.get().updateLogin(root, storesPassword);
             }
-        } catch (IOException e) {
-            ShownErrors.logCause(e);
-            storeFailure = Optional.of(ClusterException.reason(e));
+            if (action == Action.ENABLE) {
+                new AuthRecord(cluster.get().folder()).set(true);
+            }
+        } catch (ClusterException e) {
+            storeFailure = Optional.of(reason(e));
         }
         return new Result(Optional.of(root), isShared, otherFailure, storeFailure);
+    }
+
+    /** The record keeps auth while the other keyspace may still need the login. */
+    private Result disable(KnownCluster local) throws InterruptedException {
+        Optional<EtcdException> otherFailure = repeat(new AccountChange.Disable());
+        if (otherFailure.isPresent()) {
+            return new Result(Optional.empty(), false, otherFailure, Optional.empty());
+        }
+        try {
+            new AuthRecord(local.folder()).set(false);
+            return Result.NONE;
+        } catch (ClusterException e) {
+            return new Result(Optional.empty(), false, Optional.empty(), Optional.of(reason(e)));
+        }
+    }
+
+    private static String reason(ClusterException failure) {
+        ShownErrors.logCause(failure);
+        return failure.getCause() instanceof IOException cause
+                ? ClusterException.reason(cause)
+                : String.valueOf(failure.getMessage());
     }
 
     private Optional<EtcdException> repeat(AccountChange change) throws InterruptedException {

@@ -302,6 +302,21 @@ public record ConnectionSettings(
                 environment);
     }
 
+    public ConnectionSettings withoutCredentials() {
+        return new ConnectionSettings(
+                endpoints,
+                Optional.empty(),
+                tls,
+                addresses,
+                start,
+                api,
+                cautions,
+                separator,
+                via,
+                metricsUrl,
+                environment);
+    }
+
     private TreePath readableDirectory(String user, Accounts accounts) {
         List<Role> roles = accounts.user(user).stream()
                 .flatMap(known -> known.roles().stream())

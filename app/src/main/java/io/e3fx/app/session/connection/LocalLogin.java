@@ -3,8 +3,10 @@ package io.e3fx.app.session.connection;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.auth.Accounts;
+import io.e3fx.launcher.cluster.AuthRecord;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.RootLogin;
 import io.e3fx.launcher.cluster.StoredPassword;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
@@ -21,13 +23,15 @@ public final class LocalLogin {
     private Optional<Credentials> checked = Optional.empty();
     private int readsSinceCheck;
     private boolean isOutdated;
+    private boolean isReconciled;
 
     public LocalLogin(KnownCluster cluster) {
         this.cluster = cluster;
     }
 
     /** Reads the stored login. An outdated one lacks its file, so that copied commands prompt. Blocks, but may be polled. */
-    public synchronized Optional<Credentials> read(ClusterStatus status) throws IOException {
+    public synchronized Optional<Credentials> read(ClusterStatus observed) throws IOException {
+        ClusterStatus status = reconcileOnce(observed);
         Optional<Credentials> stored = status.layout().access().credentials();
         readsSinceCheck++;
         boolean isDue = !stored.equals(checked) || readsSinceCheck >= READS_PER_CHECK;
@@ -44,14 +48,29 @@ public final class LocalLogin {
         return isOutdated ? stored.map(LocalLogin::withoutFile) : stored;
     }
 
-    /** Tries the stored password in both APIs, as {@code env} does, and drops its file if it is outdated. Blocks. */
+    /** Once is enough: it is for a cluster that an earlier release has left running, and every start does it too. */
+    private ClusterStatus reconcileOnce(ClusterStatus observed) {
+        if (isReconciled || !observed.quorum().hasMajority()) {
+            return observed;
+        }
+        isReconciled = true;
+        try {
+            return new AuthRecord(cluster.folder()).reconcile(observed);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return observed;
+        }
+    }
+
+    /** Tries the stored password in both APIs, as {@code env} does, and drops its file if it is outdated. Drops the login if the cluster needs none. Blocks. */
     public static ConnectionSettings verify(KnownCluster cluster, ConnectionSettings access)
             throws InterruptedException {
         try {
-            boolean isCurrent = cluster.login(cluster.readStatus(), ApiVersion.values())
-                    .credentials()
-                    .isPresent();
-            return isCurrent ? access : prompting(access);
+            RootLogin login = cluster.login(cluster.readStatus(), ApiVersion.values());
+            if (!login.isUsed()) {
+                return access.withoutCredentials();
+            }
+            return login.credentials().isPresent() ? access : prompting(access);
         } catch (ClusterException | IOException _) {
             return prompting(access);
         }

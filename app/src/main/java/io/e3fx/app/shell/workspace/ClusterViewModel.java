@@ -419,6 +419,11 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
 
     @Override
     public ConnectionSettings shellAccess() {
+        boolean lacksAuth = memberActions instanceof LocalViewModel own
+                && !own.state().settings().security().auth();
+        if (lacksAuth && LocalLogin.usesFile(session().access())) {
+            return session().access().withoutCredentials();
+        }
         boolean isOutdated = memberActions instanceof LocalViewModel local
                 && !local.state().connection().map(LocalLogin::usesFile).orElse(false);
         return isOutdated || loginAdvice().isPresent()

@@ -52,7 +52,7 @@ final class ClusterOptions {
     @Option(names = "--server-tls", description = "Like --tls, but clients need no certificate.")
     private boolean serverTls;
 
-    @Option(names = "--auth", description = "Enable auth in a new cluster, with a generated password for root.")
+    @Option(names = "--auth", description = "Enable auth, and give root the stored password or a generated one.")
     private boolean auth;
 
     @Option(

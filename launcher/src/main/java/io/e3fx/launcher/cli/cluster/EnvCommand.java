@@ -6,8 +6,10 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
+import io.e3fx.launcher.cli.command.EndpointsOrigin;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.eject.Shell;
+import io.e3fx.launcher.cluster.AuthRecord;
 import io.e3fx.launcher.cluster.ClusterAddresses;
 import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -18,7 +20,6 @@ import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
-import io.e3fx.launcher.cluster.spec.Security;
 import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.time.Instant;
@@ -97,7 +98,8 @@ public final class EnvCommand implements Callable<Integer> {
     @Option(
             names = "--api",
             paramLabel = "VERSION",
-            description = "The value of ETCDCTL_API: 2 or 3 (default: 2, or 3 if the cluster has --tls or --auth).")
+            description =
+                    "The value of ETCDCTL_API: 2 or 3 (default: 2, or 3 if the cluster was created with --tls or --auth).")
     private Optional<Integer> api = Optional.empty();
 
     public EnvCommand(CommandContext context) {
@@ -134,14 +136,13 @@ public final class EnvCommand implements Callable<Integer> {
         }
         ClusterAddresses addresses = known.addresses(status);
         addresses.warnings().forEach(context::warn);
-        boolean isPlain = status.layout().settings().security().equals(Security.NONE);
+        int defaultApi = new AuthRecord(known.folder())
+                .defaultApi(status.layout().settings().security());
         staleVariables(context.environment(), login.credentials().isPresent())
                 .forEach(name -> context.console().rawOut().println(language.unset(name)));
-        // If the cluster uses TLS or auth, default to API version 3, so that the v2 variables are not exported. A v3
-        // etcdctl would warn about them and print their values, including the password.
-        variables(known.name(), api.orElse(isPlain ? 2 : 3), addresses, login.credentials(), control(known))
+        variables(known.name(), api.orElse(defaultApi), addresses, login.credentials(), control(known))
                 .forEach((name, value) -> context.console().rawOut().println(language.set(name, value)));
-        if (api.isEmpty() && isPlain) {
+        if (api.isEmpty() && defaultApi == 2) {
             context.console()
                     .err()
                     .println(
@@ -173,9 +174,9 @@ public final class EnvCommand implements Callable<Integer> {
         SequencedMap<String, String> values = new LinkedHashMap<>();
         values.put(VARIABLES.get(0), cluster);
         values.put(VARIABLES.get(1), Integer.toString(api));
-        values.put(
-                VARIABLES.get(2),
-                layout.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(",")));
+        String endpoints = layout.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(","));
+        values.put(VARIABLES.get(2), endpoints);
+        values.put(EndpointsOrigin.VARIABLE, EndpointsOrigin.value(endpoints, layout.folder()));
         layout.listenEndpoints().ifPresent(urls -> values.put(LISTEN_ENDPOINTS, urls));
         control.ifPresent(link -> {
             values.put(CONTROL_VARIABLES.get(0), link.url().toString());
@@ -203,8 +204,8 @@ public final class EnvCommand implements Callable<Integer> {
         return Stream.concat(
                         Stream.concat(CONTROL_VARIABLES.stream(), exported),
                         exportsLogin
-                                ? Stream.of(EXPORTED, LISTEN_ENDPOINTS, "ETCDCTL_PASSWORD")
-                                : Stream.of(EXPORTED, LISTEN_ENDPOINTS))
+                                ? Stream.of(EXPORTED, LISTEN_ENDPOINTS, EndpointsOrigin.VARIABLE, "ETCDCTL_PASSWORD")
+                                : Stream.of(EXPORTED, LISTEN_ENDPOINTS, EndpointsOrigin.VARIABLE))
                 .filter(environment::containsKey);
     }
 }

@@ -174,8 +174,9 @@ public final class UpCommand implements Callable<Integer> {
                     requireOutsideCluster(from.get(), known);
                 }
                 requestedSpec = requestedSpec.withSeed(options.readSeed(context::warn));
-                if (moveTo.isPresent()) {
-                    ClusterMove.run(known, moveTo.get());
+                if (moveTo.isPresent() && ClusterMove.run(known, moveTo.get())) {
+                    context.warn("the cluster has moved: run '" + ClusterName.commandLine("env", known.name())
+                            + "' again in open shells, or their programs reach whatever takes the old ports");
                 }
                 if (fresh && known.exists()) {
                     yes.confirmWipe(context, known);
@@ -271,10 +272,10 @@ public final class UpCommand implements Callable<Integer> {
             app.start(NodeRuntime.find(), READY_TIMEOUT);
             skipped = skippedSeed(known, requested);
         }
-        ClusterStatus status = known.readStatus();
         if (options.auth()) {
             app.restoreAuth();
         }
+        ClusterStatus status = known.readStatus();
         report.attached(status, app.endsWithApp() ? UpReport.OnExit.LEFT_TO_APP : UpReport.OnExit.DETACHED);
         reportSetup(known, skipped);
         reportStorage(known, report);

@@ -11,6 +11,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.etcdctl.ConnectionSettings;
+import io.e3fx.launcher.cli.etcdctl.LocalChecks;
 import io.e3fx.launcher.cluster.ClusterAddresses;
 import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -209,7 +210,8 @@ public final class ConnectionFlags {
         ClientOptions options = ClientOptions.defaults()
                 .withEnvironment(Environment.SYSTEM.forConnection())
                 .withLimits(limits);
-        options = new LocalClusterChecks(context.console(), context.environment()).guard(options, members, false);
+        options = new LocalClusterChecks(context.console(), context.environment())
+                .guard(options, members, LocalChecks.Source.OPTION);
         if (files.isNeededFor(members)) {
             TlsContext tls = ConnectionSettings.tlsContext(
                     files, context.environment(), prompt -> ask(prompt, ConnectionSettings.KEY_PASSWORD));

@@ -15,16 +15,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Looks up endpoints among the user's local clusters. If those cannot be read, the command runs without the checks. */
+/** Looks up endpoints among the user's local clusters. If those cannot be read, only the endpoints that e3fx has set are rejected. */
 public record LocalClusterChecks(Console console, Map<String, String> environment) implements LocalChecks {
 
     @Override
-    public ClientOptions guard(ClientOptions options, List<Endpoint> endpoints, boolean areDefaults) {
+    public ClientOptions guard(ClientOptions options, List<Endpoint> endpoints, Source source) {
+        Optional<KnownCluster> origin =
+                source == Source.VARIABLE ? EndpointsOrigin.cluster(environment) : Optional.empty();
+        if (origin.isPresent()) {
+            return confine(options, endpoints, origin.get());
+        }
         try {
             CommandContext context = CommandContext.of(console, environment);
             Optional<KnownCluster> cluster = context.home().clusterAt(endpoints);
             if (cluster.isEmpty()) {
-                if (areDefaults) {
+                if (source == Source.DEFAULT) {
                     warnOfOtherProgram(context, endpoints);
                 }
                 return options;
@@ -33,10 +38,39 @@ public record LocalClusterChecks(Console console, Map<String, String> environmen
             if (isAnyTaken(addresses, endpoints)) {
                 addresses.warnings().forEach(context::warn);
             }
-            return addresses.guard(options);
+            return addresses.guard(options, List.of());
         } catch (ClusterException | CommandFailure | InvalidPathException _) {
             return options;
         }
+    }
+
+    /** Does not follow a move, so that the user updates the variables, which other programs read too. */
+    private ClientOptions confine(ClientOptions options, List<Endpoint> exported, KnownCluster cluster) {
+        ClusterStatus status;
+        try {
+            status = cluster.readStatus();
+        } catch (ClusterException e) {
+            throw new IllegalArgumentException(outdated(cluster, String.valueOf(e.getMessage())), e);
+        }
+        ClusterAddresses addresses = cluster.addresses(status);
+        List<Endpoint> lost = exported.stream()
+                .filter(one -> !addresses.endpoints().contains(one))
+                .toList();
+        if (lost.equals(exported)) {
+            throw new IllegalArgumentException(
+                    outdated(cluster, status.isRunning() ? "it is no longer at those addresses" : "it is not running"));
+        }
+        for (Endpoint address : lost) {
+            CommandContext.of(console, environment)
+                    .warn("omitted " + address + ": cluster '" + cluster.name()
+                            + "' is no longer there; run 'e3fx env' again");
+        }
+        return addresses.guard(options, lost);
+    }
+
+    private static String outdated(KnownCluster cluster, String cause) {
+        return "e3fx set ETCDCTL_ENDPOINTS for cluster '" + cluster.name() + "', but " + cause
+                + ". Nothing was sent. Load the variables of 'e3fx env' again, or pass --endpoints to reach another etcd.";
     }
 
     /** Only warns, because scripts rely on etcdctl's default address to reach an installed etcd. */

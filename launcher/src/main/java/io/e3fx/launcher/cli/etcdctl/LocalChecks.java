@@ -10,12 +10,20 @@ public interface LocalChecks {
 
     LocalChecks NONE = new LocalChecks() {};
 
+    /** Where a command's endpoints come from. */
+    enum Source {
+        OPTION,
+        VARIABLE,
+        DEFAULT
+    }
+
     /**
      * Returns options that keep a client of a local cluster away from the ports that other programs have taken.
      *
-     * @param areDefaults whether the user has specified no endpoints
+     * @throws IllegalArgumentException with a message for the user, if e3fx has set the variable for a cluster that now has
+     *     none of the endpoints
      */
-    default ClientOptions guard(ClientOptions options, List<Endpoint> endpoints, boolean areDefaults) {
+    default ClientOptions guard(ClientOptions options, List<Endpoint> endpoints, Source source) {
         return options;
     }
 

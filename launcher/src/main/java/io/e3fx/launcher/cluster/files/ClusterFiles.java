@@ -9,13 +9,17 @@ import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -25,6 +29,7 @@ import java.util.stream.Collectors;
  * <li>{@code processes.json}: each member's most recent process
  * <li>{@code stay}: exists while the cluster is detached, that is, while the members outlive their owner
  * <li>{@code keep-running}: {@code true} or {@code false}, the app's setting whether the cluster outlives it
+ * <li>{@code default-api}: the API that {@code env} selected before auth was enabled or disabled
  * <li>{@code MEMBER.fault}: the last fault command for that member
  * <li>{@code fault-counts}: written by the members, which share the counts of injected faults through it
  * <li>{@code stop-PID}: asks that member to stop; only on Windows
@@ -37,12 +42,16 @@ import java.util.stream.Collectors;
  * <li>{@code setup}: exists until seed and auth are in place; holds the token with which the owner reaches the members
  * <li>{@code secrets}, {@code auth-enabled}: see {@link ClusterSecrets}
  * <li>{@code lock}: locked by the process that owns the cluster
+ * <li>{@code record-lock}: locked while the record of a running cluster is updated
  * </ul>
  */
 public final class ClusterFiles {
 
     /** The optional third line of the owner file, which earlier releases ignore. */
     private static final String APP_LINE = "app\n";
+
+    /** A process can hold a file lock only once, so its threads take turns. */
+    private static final Object RECORD_UPDATES = new Object();
 
     private final Path folder;
     private final Path state;
@@ -95,6 +104,10 @@ public final class ClusterFiles {
         return folder.resolve("keep-running");
     }
 
+    public Path defaultApiFile() {
+        return folder.resolve("default-api");
+    }
+
     public Path setupFile() {
         return folder.resolve("setup");
     }
@@ -118,7 +131,7 @@ public final class ClusterFiles {
 
     /** Returns the files that are kept when the data is deleted: the cluster record, secrets and settings. */
     public Set<Path> configuration() {
-        return Set.of(state, stateBackup, folder.resolve(LocalAccess.SECRETS), keepRunningFile());
+        return Set.of(state, stateBackup, folder.resolve(LocalAccess.SECRETS), keepRunningFile(), defaultApiFile());
     }
 
     /**
@@ -147,6 +160,30 @@ public final class ClusterFiles {
         String text = ClusterRecordCodec.render(cluster);
         AtomicFile.write(stateBackup, text);
         AtomicFile.write(state, text);
+    }
+
+    /** Changes whether the record has auth, and returns it. Only this may be changed by a process that is not the owner. */
+    public ClusterRecord saveAuth(boolean auth) throws IOException, ClusterException {
+        return update(stored -> stored.with(stored.settings().withAuth(auth)));
+    }
+
+    /** Stores the owner's copy of the record without undoing a {@link #saveAuth}, and returns the result. */
+    public ClusterRecord saveKeepingAuth(ClusterRecord next) throws IOException, ClusterException {
+        return update(stored ->
+                next.with(next.settings().withAuth(stored.settings().security().auth())));
+    }
+
+    private ClusterRecord update(UnaryOperator<ClusterRecord> change) throws IOException, ClusterException {
+        synchronized (RECORD_UPDATES) {
+            try (FileChannel channel = FileChannel.open(
+                            folder.resolve("record-lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                    FileLock _ = channel.lock()) {
+                ClusterRecord next =
+                        change.apply(record().orElseThrow(() -> new ClusterException("the cluster does not exist")));
+                save(next);
+                return next;
+            }
+        }
     }
 
     /** Reads the process table. It only serves to find processes, so a missing or corrupt file counts as empty. */

@@ -84,10 +84,12 @@ final class ClusterRecordCodec {
     }
 
     private static JsonObject json(ClusterRecord.Entry member) {
+        boolean isPortImplied = !member.isPortShifted()
+                && member.preferredClientPort() == ClusterSpec.preferredClientPort(member.ports());
         JsonObject json = JsonObject.EMPTY
                 .with("name", member.name())
                 .with("clientPort", member.ports().clientPort())
-                .with("ownClientPort", member.isPortShifted() ? member.preferredClientPort() : JsonObject.NULL)
+                .with("ownClientPort", isPortImplied ? JsonObject.NULL : member.preferredClientPort())
                 .with("peerPort", member.ports().peerPort())
                 .with("origin", member.origin() == Origin.INITIAL ? INITIAL_ORIGIN : JOINED_ORIGIN)
                 .withoutNulls();

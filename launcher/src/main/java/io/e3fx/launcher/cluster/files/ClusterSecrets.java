@@ -52,23 +52,30 @@ public record ClusterSecrets(LocalAccess access) {
     /** Creates any missing secrets, and renews the certificates. Only the cluster's owner may call this. */
     public void prepare(Instant now) throws IOException {
         renew(now);
-        if (access.security().auth() && !Files.exists(access.passwordFile())) {
-            Files.deleteIfExists(authMarker());
-            generatePassword();
-        } else if (isAuthPending() && access.credentials().isEmpty()) {
-            generatePassword();
+        if (isAuthPending()) {
+            var _ = storedOrNewPassword();
         }
         updateCurlConfig();
     }
 
-    /** Stores a random password, which the caller must give to root. */
-    public void generatePassword() throws IOException {
-        byte[] random = new byte[PASSWORD_BYTES];
-        new SecureRandom().nextBytes(random);
-        storePassword(Optional.of(HexFormat.of().formatHex(random)));
+    /** Returns the stored password, or else stores a random one. The caller must give it to root. */
+    public String storedOrNewPassword() throws IOException {
+        if (access.storedCredentials().isEmpty()) {
+            byte[] random = new byte[PASSWORD_BYTES];
+            new SecureRandom().nextBytes(random);
+            storePassword(Optional.of(HexFormat.of().formatHex(random)));
+        }
+        return access.storedCredentials().orElseThrow().password();
     }
 
-    /** Replaces or erases the stored password. The file stays, because without it the next start would reset root's. */
+    /** Creates an empty password file if there is none, because an earlier release would reset root's password without it. */
+    public void createPasswordFile() throws IOException {
+        if (Files.notExists(access.passwordFile())) {
+            storePassword(Optional.empty());
+        }
+    }
+
+    /** Replaces or erases the stored password. The file stays; see {@link #createPasswordFile}. */
     public void storePassword(Optional<String> password) throws IOException {
         Folders.createPrivate(access.secrets());
         AtomicFile.writeSecret(
@@ -94,6 +101,10 @@ public record ClusterSecrets(LocalAccess access) {
     /** Returns whether the cluster is configured with auth, but auth has yet to be enabled with the stored password. */
     public boolean isAuthPending() {
         return access.security().auth() && !Files.exists(authMarker());
+    }
+
+    public void markAuthEnabled() throws IOException {
+        AtomicFile.write(authMarker(), "Without this file, the next start enables auth.\n");
     }
 
     /**

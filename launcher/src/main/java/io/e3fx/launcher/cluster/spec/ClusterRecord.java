@@ -60,6 +60,11 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
             return new Entry(name, ports, preferredClientPort, Origin.JOINED, Optional.of(new Unfinished.Joining()));
         }
 
+        /** Returns a copy that stays at its client port, even if that was only a substitute. */
+        public Entry preferringCurrentPort() {
+            return new Entry(name, ports, origin, unfinished);
+        }
+
         /** Returns whether the member got another client port because its preferred one was in use. */
         public boolean isPortShifted() {
             return preferredClientPort != ports.clientPort();

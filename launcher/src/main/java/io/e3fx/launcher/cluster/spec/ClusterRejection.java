@@ -22,7 +22,7 @@ public record ClusterRejection(Reason reason, List<String> values) {
                 + " or reset it with '%s' and '%s'"),
         NO_PASSWORD(
                 "auth is enabled: add --user NAME to etcdctl to log in. If this is a copy of a backup, use a login of"
-                        + " the original cluster, or start another copy with --auth"),
+                        + " the original cluster, or start it with --auth, which gives root a new password"),
         FOLDER("cannot use the directory %s: %s"),
         PEER_PORT("peer port %s is in use by %s: stop that program, or move this cluster to free ports with %s"),
         PEER_PORT_OF_OTHER(

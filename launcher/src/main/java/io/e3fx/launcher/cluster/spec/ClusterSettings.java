@@ -69,6 +69,11 @@ public record ClusterSettings(
         return new ClusterSettings(token, hostWhitelist, size, security, memberFlags, listen, initialPeerPorts);
     }
 
+    public ClusterSettings withAuth(boolean auth) {
+        Security next = new Security(security.transport(), auth);
+        return new ClusterSettings(token, hostWhitelist, memory, next, memberFlags, listen, initialPeerPorts);
+    }
+
     public boolean hasMoved() {
         return !initialPeerPorts.isEmpty();
     }

@@ -77,9 +77,14 @@ public record LocalAccess(
         };
     }
 
-    /** Reads root's stored credentials, which may be outdated. An empty file means that the user did not store them. */
+    /** Reads root's stored credentials, which may be outdated. Empty if the cluster has no auth. */
     public Optional<Credentials> credentials() throws IOException {
-        if (!security.auth() && !Files.exists(passwordFile())) {
+        return security.auth() ? storedCredentials() : Optional.empty();
+    }
+
+    /** Reads the password file, even while auth is disabled. An empty or missing file means that no password is stored. */
+    public Optional<Credentials> storedCredentials() throws IOException {
+        if (Files.notExists(passwordFile())) {
             return Optional.empty();
         }
         String password = Files.readString(passwordFile()).strip();

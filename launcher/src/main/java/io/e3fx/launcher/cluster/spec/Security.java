@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * How a local cluster is protected. Immutable.
  *
- * @param auth whether the cluster has a root user with a generated password, and rejects guests
+ * @param auth whether the cluster has auth. Only then is a stored password used, and auth enabled again after a reset
  */
 public record Security(Transport transport, boolean auth) {
     public static final Security NONE = new Security(false, false);
@@ -42,12 +42,12 @@ public record Security(Transport transport, boolean auth) {
         return new Security(other.tls() ? other.transport : transport, auth || other.auth);
     }
 
-    /** Returns an option that selects {@code wanted} and that this protection lacks, if there is one. */
+    /** Returns a TLS option that selects {@code wanted} and that this protection lacks, if there is one. */
     public Optional<String> missingOption(Security wanted) {
         if (wanted.tls() && wanted.transport != transport) {
             return Optional.of(wanted.clientCertificates() ? "--tls" : "--server-tls");
         }
-        return wanted.auth && !auth ? Optional.of("--auth") : Optional.empty();
+        return Optional.empty();
     }
 
     String scheme() {

@@ -155,6 +155,19 @@ class ClusterFilesTest {
     }
 
     @Test
+    void savingTheSettingsKeepsASubstituteFirstPort() throws Exception {
+        MemberPorts ports = new MemberPorts(2389, 2380);
+        ClusterFiles shifted = new ClusterFiles(Files.createDirectory(folder.resolve("demo")));
+        shifted.save(new ClusterRecord(
+                List.of(new ClusterRecord.Entry("etcd1", ports, 2379, Origin.INITIAL, Optional.empty()))));
+
+        new KnownCluster(shifted.folder()).configure(Optional.empty(), List.of(), 2389);
+
+        assertThat(shifted.record().orElseThrow().members())
+                .containsExactly(new ClusterRecord.Entry("etcd1", ports, Origin.INITIAL));
+    }
+
+    @Test
     void persistsRequestedBasePort() throws Exception {
         ClusterRecord requested = new ClusterRecord(TWO.members(), OptionalInt.of(2379));
         files.save(requested);

@@ -117,15 +117,16 @@ class ClusterSecretsTest {
     }
 
     @Test
-    void regeneratesDeletedPasswordAndMarksAuthAsPending() throws IOException {
+    void deletingThePasswordFileDoesNotReplaceThePassword() throws IOException {
         Files.createFile(secrets.authMarker());
         secrets.prepare(NOW);
         assertThat(secrets.isAuthPending()).isFalse();
 
         Files.delete(access.passwordFile());
         secrets.prepare(NOW);
-        assertThat(secrets.isAuthPending()).isTrue();
-        assertThat(access.curlConfig()).content().contains(access.login().orElseThrow());
+        assertThat(secrets.isAuthPending()).isFalse();
+        assertThat(access.credentials()).isEmpty();
+        assertThat(access.curlConfig()).doesNotExist();
     }
 
     @ParameterizedTest

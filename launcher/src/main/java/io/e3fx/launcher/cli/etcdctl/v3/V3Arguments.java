@@ -2,6 +2,7 @@ package io.e3fx.launcher.cli.etcdctl.v3;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.launcher.cli.etcdctl.GoTypes;
+import io.e3fx.launcher.cli.etcdctl.LocalChecks;
 import io.e3fx.os.NativeText;
 import io.e3fx.text.GoFormat;
 import java.time.Duration;
@@ -86,6 +87,13 @@ record V3Arguments(ParseResult parsed, ParseResult globalOptions, Map<String, St
         return commandLineValue(flag)
                 .or(() -> Optional.ofNullable(environment.get("ETCDCTL_" + flag.name()))
                         .filter(value -> V3Flag.GLOBAL.contains(flag) && !value.isEmpty()));
+    }
+
+    LocalChecks.Source endpointsSource() {
+        if (commandLineValue(V3Flag.ENDPOINTS).isPresent()) {
+            return LocalChecks.Source.OPTION;
+        }
+        return explicitValue(V3Flag.ENDPOINTS).isPresent() ? LocalChecks.Source.VARIABLE : LocalChecks.Source.DEFAULT;
     }
 
     private Optional<String> commandLineValue(V3Flag flag) {

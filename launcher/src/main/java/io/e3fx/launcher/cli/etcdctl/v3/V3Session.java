@@ -174,10 +174,7 @@ final class V3Session implements AutoCloseable {
     V3Client client() throws EtcdException, V3CommandException, InterruptedException {
         if (client == null) {
             List<Endpoint> members = endpoints().stream().map(this::parse).toList();
-            clientOptions = local.guard(
-                    options(members),
-                    members,
-                    arguments.explicitValue(V3Flag.ENDPOINTS).isEmpty());
+            clientOptions = local.guard(options(members), members, arguments.endpointsSource());
             client = new V3Client(members, clientOptions);
             try {
                 client.calls().logIn();

@@ -148,7 +148,7 @@ public final class ConnectionOptions {
         ClientOptions options = ClientOptions.defaults()
                 .asEtcdctl()
                 .withLimits(ClientLimits.defaults().withTimeouts(limit, limit));
-        options = local.guard(options, endpoints(), configuredEndpoints().isEmpty());
+        options = local.guard(options, endpoints(), endpointsSource());
         TlsFiles files = tlsFiles();
         if (files.isNeededFor(endpoints())) {
             options = options.withTls(ConnectionSettings.tlsContext(
@@ -162,6 +162,13 @@ public final class ConnectionOptions {
                 ? options.withListener(
                         (method, url, body) -> console.err().println(DebugCurlCommand.of(method, url, body)))
                 : options;
+    }
+
+    private LocalChecks.Source endpointsSource() {
+        if (nonBlank(endpoints).isPresent()) {
+            return LocalChecks.Source.OPTION;
+        }
+        return configuredEndpoints().isPresent() ? LocalChecks.Source.VARIABLE : LocalChecks.Source.DEFAULT;
     }
 
     private TlsFiles tlsFiles() {

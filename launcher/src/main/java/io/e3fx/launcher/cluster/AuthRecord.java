@@ -1,0 +1,110 @@
+package io.e3fx.launcher.cluster;
+
+import io.e3fx.client.ClientLimits;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.v2.V2Client;
+import io.e3fx.files.AtomicFile;
+import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.launcher.cluster.files.ClusterSecrets;
+import io.e3fx.launcher.cluster.process.ProcessState;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterRecord;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.Security;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Updates {@link Security#auth} in {@code cluster.json}, the only record of whether a cluster has auth. The caller need
+ * not own the cluster. Immutable.
+ *
+ * @param folder the cluster's directory
+ */
+public record AuthRecord(Path folder) {
+
+    private static final ClientLimits LIMITS =
+            ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(2));
+
+    /** Records a change that the members have applied. The next start leaves root's password as it is. */
+    public void set(boolean auth) throws ClusterException {
+        LocalAccess access = new KnownCluster(folder).readStatus().layout().access();
+        ClusterSecrets secrets = new ClusterSecrets(access);
+        try {
+            keepDefaultApi(access.security());
+            if (auth) {
+                // These come first, because the record without them makes a start replace the password.
+                secrets.createPasswordFile();
+                secrets.markAuthEnabled();
+            }
+            ClusterRecord saved = new ClusterFiles(folder).saveAuth(auth);
+            new ClusterSecrets(ClusterLayout.of(folder, saved).access()).updateCurlConfig();
+        } catch (IOException e) {
+            throw ClusterOpening.unusable(folder, e);
+        }
+    }
+
+    /**
+     * Records auth if the cluster has a password file, and its members have auth enabled. Earlier releases wrote only that
+     * file, and so may the user. The file alone proves nothing, because it outlasts Disable and a reset.
+     *
+     * @return the status with the current record
+     */
+    public ClusterStatus reconcile(ClusterStatus observed) throws InterruptedException {
+        if (!mayLackAuth(observed.layout().access()) || !isEnabled(observed)) {
+            return observed;
+        }
+        try {
+            set(true);
+            return new KnownCluster(folder).readStatus();
+        } catch (ClusterException _) {
+            // A full disk must not fail a start. The next login tries again.
+            return observed;
+        }
+    }
+
+    /** Whether {@link #reconcile} has to ask the members. */
+    static boolean mayLackAuth(LocalAccess access) {
+        return !access.security().auth() && Files.exists(access.passwordFile());
+    }
+
+    /** Whether the first member that responds has auth enabled in either keyspace. */
+    private static boolean isEnabled(ClusterStatus cluster) throws InterruptedException {
+        LocalAccess access = cluster.layout().access();
+        ClientLimits limits = access.withHandshakeTimeout(LIMITS);
+        for (ClusterStatus.ObservedMember observed : cluster.members()) {
+            if (observed.state() instanceof ProcessState.Up && cluster.quorum().hasMajority()) {
+                MemberLayout member = observed.member();
+                try (V2Client guest = new V2Client(
+                        List.of(member.endpoint()), access.guestOptions().withLimits(limits))) {
+                    return guest.auth().isEnabled().value()
+                            || new MemberAdmin(member, limits)
+                                    .unprotectedKeyspace()
+                                    .isPresent();
+                } catch (IOException | EtcdException _) {
+                    // Ask the next member.
+                }
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns the API that {@code env} selects by default. It is 3 for a cluster that was created with TLS or auth, because
+     * a v3 etcdctl prints the values of the v2 variables, including the password.
+     */
+    public int defaultApi(Security security) throws IOException {
+        Path kept = new ClusterFiles(folder).defaultApiFile();
+        boolean isV2 = Files.exists(kept) ? Files.readString(kept).strip().equals("2") : security.equals(Security.NONE);
+        return isV2 ? 2 : 3;
+    }
+
+    /** Call this before auth changes, so that scripts keep their keyspace. */
+    void keepDefaultApi(Security before) throws IOException {
+        AtomicFile.write(new ClusterFiles(folder).defaultApiFile(), defaultApi(before) + "\n");
+    }
+}

@@ -35,7 +35,9 @@ public record AuthRecord(Path folder) {
         LocalAccess access = new KnownCluster(folder).readStatus().layout().access();
         ClusterSecrets secrets = new ClusterSecrets(access);
         try {
-            keepDefaultApi(access.security());
+            if (auth != access.security().auth()) {
+                keepDefaultApi(access.security());
+            }
             if (auth) {
                 // These come first, because the record without them makes a start replace the password.
                 secrets.createPasswordFile();
@@ -101,6 +103,11 @@ public record AuthRecord(Path folder) {
         Path kept = new ClusterFiles(folder).defaultApiFile();
         boolean isV2 = Files.exists(kept) ? Files.readString(kept).strip().equals("2") : security.equals(Security.NONE);
         return isV2 ? 2 : 3;
+    }
+
+    /** Whether auth was enabled or disabled after the cluster was created. Guests may then still reach a keyspace. */
+    public boolean hasChanged() {
+        return Files.exists(new ClusterFiles(folder).defaultApiFile());
     }
 
     /** Call this before auth changes, so that scripts keep their keyspace. */

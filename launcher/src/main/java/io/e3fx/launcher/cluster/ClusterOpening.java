@@ -144,6 +144,10 @@ record ClusterOpening(
             Security before = stored.get().settings().security();
             if (spec.security().auth() && !before.auth()) {
                 new AuthRecord(folder).keepDefaultApi(before);
+            }
+            boolean changesListen =
+                    !cluster.settings().listen().equals(stored.get().settings().listen());
+            if (spec.security().auth() && (!before.auth() || changesListen)) {
                 // Without the marker, starting members reject clients until auth is enabled.
                 Files.deleteIfExists(secrets(folder, cluster).authMarker());
             }

@@ -123,6 +123,12 @@ class ClusterSetupIT {
         assertThat(access.curlConfig()).content().contains("root:new");
         assertThat(expect(0, "ps").err()).isEmpty();
 
+        variables.putAll(access.variables(3, access.credentials()));
+        assertThat(CommandRun.of(variables, "etcdctl", "--endpoints", url, "auth", "disable")
+                        .status())
+                .isZero();
+        assertThat(expect(0, "up", "-d").out()).contains("auth is disabled in at least one keyspace");
+
         Files.writeString(access.passwordFile(), stored);
         assertThat(expect(0, "up", "-d", "--auth").out()).doesNotContain("warning");
         assertThat(expect(0, "env").err()).isEmpty();

@@ -2,7 +2,9 @@ package io.e3fx.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.cluster.AuthRecord;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
@@ -38,6 +40,15 @@ class ListenOptionsTest {
         assertThat(run.err()).contains(message);
         assertThat(run.status()).isEqualTo(status);
         assertThat(home.resolve("clusters/default")).doesNotExist();
+    }
+
+    @Test
+    void authThatWasEnabledLaterDoesNotAllowANewAddress() throws Exception {
+        new AuthRecord(ClusterFixture.prepare(home.resolve("clusters/default"), 1)).set(true);
+
+        assertThat(CommandRun.of(home, "up", "--listen", "192.0.2.1").err()).contains("with --auth");
+        assertThat(CommandRun.of(home, "up", "--listen", "192.0.2.1", "--auth").err())
+                .contains("does not have that address");
     }
 
     @Test

@@ -155,6 +155,10 @@ final class ClusterOptions {
         return listen.isPresent() || serverTls;
     }
 
+    boolean changesListen(ClusterSettings stored) {
+        return listen.isPresent() && !listen.equals(stored.listen());
+    }
+
     boolean auth() {
         return auth;
     }
@@ -184,14 +188,14 @@ final class ClusterOptions {
                 .withSecurity(serverTls ? new Security(Security.Transport.SERVER_TLS, auth) : new Security(tls, auth))
                 .withListen(listen);
         ClusterSettings next = stored.changedBy(wanted);
-        // A stored address of an open cluster was stored with --insecure.
+        // A stored address of an open cluster was stored with --insecure, or the user has disabled auth.
         boolean isAccepted = insecure || (listen.isEmpty() && stored.security().isOpen());
         if (next.exposedAddress().isPresent() && next.security().isOpen() && !isAccepted) {
             throw new IllegalArgumentException(
                     "with --listen " + next.exposedAddress().get()
                             + ", anyone who reaches this machine could read and change all data"
                             + (next.security().tls() ? ", because --server-tls admits every client" : "")
-                            + ": create the cluster with --auth or --tls, or accept that with --insecure");
+                            + ": start the cluster with --auth or --tls, or accept that with --insecure");
         }
         return wanted;
     }

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** What {@code up} and {@code status} print about a cluster's additional client address. */
+/** What {@code up} and {@code status} print about who can reach a cluster. */
 final class ListenReport {
     /** The timeouts are short, because a healthy local member responds within milliseconds. */
     private static final ClientLimits LIMITS =
@@ -36,20 +36,37 @@ final class ListenReport {
      */
     static Optional<String> warning(ClusterLayout layout, List<Endpoint> running) throws InterruptedException {
         Security security = layout.settings().security();
-        if (layout.settings().exposedAddress().isEmpty() || security.clientCertificates()) {
+        if (!admitsOtherMachines(layout)) {
             return Optional.empty();
         }
-        ListenAddress address = layout.settings().exposedAddress().get();
+        ListenAddress address = layout.settings().exposedAddress().orElseThrow();
         String risk =
                 "anyone who reaches " + (address.isWildcard() ? "this machine" : address) + " can read and change data";
         if (!security.auth()) {
             return Optional.of(
                     "the cluster has neither --auth nor --tls: unless you restrict guests yourself, " + risk);
         }
+        return disabledAuth(layout, running, "auth was disabled, so " + risk);
+    }
+
+    /** Like {@link #warning}, but also warns of disabled auth on loopback, because {@code up} names root's password. */
+    static Optional<String> startWarning(ClusterLayout layout, List<Endpoint> running) throws InterruptedException {
+        return layout.settings().security().auth() && !admitsOtherMachines(layout)
+                ? disabledAuth(layout, running, "auth is disabled in at least one keyspace, which needs no password")
+                : warning(layout, running);
+    }
+
+    private static boolean admitsOtherMachines(ClusterLayout layout) {
+        return layout.settings().exposedAddress().isPresent()
+                && !layout.settings().security().clientCertificates();
+    }
+
+    private static Optional<String> disabledAuth(ClusterLayout layout, List<Endpoint> running, String problem)
+            throws InterruptedException {
         String up = ClusterName.commandLine(
                 "up --auth", String.valueOf(layout.folder().getFileName()));
         return isAuthDisabled(layout, running)
-                ? Optional.of("auth was disabled, so " + risk + ": restart the cluster with '" + up + "'")
+                ? Optional.of(problem + ": restart the cluster with '" + up + "'")
                 : Optional.empty();
     }
 

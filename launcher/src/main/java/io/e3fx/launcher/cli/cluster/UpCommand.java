@@ -9,6 +9,7 @@ import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cluster.AppCluster;
+import io.e3fx.launcher.cluster.AuthRecord;
 import io.e3fx.launcher.cluster.AuthSetup;
 import io.e3fx.launcher.cluster.ClusterMove;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -342,6 +343,10 @@ public final class UpCommand implements Callable<Integer> {
         ClusterSettings stored = options.mayExpose() && known.exists()
                 ? known.readStatus().layout().settings()
                 : ClusterSettings.NONE;
+        if (options.changesListen(stored) && new AuthRecord(known.folder()).hasChanged()) {
+            // Only --auth is certain to close both keyspaces to guests.
+            stored = stored.withAuth(false);
+        }
         try {
             ClusterSpec requested = options.applyTo(
                     new ClusterSpec(

@@ -268,7 +268,7 @@ public final class UpReport implements ClusterListener {
                     case DETACHED -> "The members keep running in the background: " + nextCommands(cluster.layout());
                 });
         console.out().println(String.join("\n", lines));
-        ListenReport.warning(cluster.layout(), awake)
+        ListenReport.startWarning(cluster.layout(), awake)
                 .ifPresent(warning -> console.err().println("e3fx: warning: " + warning));
         addresses.warnings().forEach(warning -> console.err().println("e3fx: warning: " + warning));
         isServing = true;

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Credentials;
 import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.TestCluster;
@@ -108,8 +109,33 @@ class HomeConnectionsTest extends KitWindow {
         find("orders");
         driver.enter("#ask-password", team.password());
         driver.press(KeyCode.ENTER);
-
         driver.expect("live", () -> driver.shows("Live"));
+
+        driver.click("Home");
+        driver.click("#connection-orders");
+        driver.expect(
+                "the tab, without a prompt", () -> driver.shows("Live") && !driver.isUsable("#connection-orders"));
+        assertThat(driver.dialogs()).isEmpty();
+    }
+
+    @Test
+    void mistypedPasswordKeepsTheChoiceToRememberIt() throws Throwable {
+        cluster.addUser("team", "/team/");
+        cluster.enableAuth();
+        startWith(orders("'user':'team'"));
+
+        driver.click("#connection-orders");
+        driver.enter("#ask-password", "typo");
+        driver.click("#connection-keychain");
+        driver.click("#dialog-action");
+
+        String rejected = Texts.load().get("accounts.SIGN_IN.rejected", "team");
+        driver.expect(
+                "the prompt again",
+                () -> driver.shows(rejected)
+                        && driver.isUsable("#connection-keychain:selected")
+                        && !driver.hasWorkspace());
+        driver.press(KeyCode.ESCAPE);
     }
 
     private void assertCancelled(Hold hold) {

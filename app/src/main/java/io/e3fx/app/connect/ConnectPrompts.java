@@ -29,6 +29,7 @@ public final class ConnectPrompts {
     /**
      * Prompts for the password.
      *
+     * @param connection has a password only if the cluster has just rejected it
      * @param canRemember whether to offer the keychain
      * @param closed receives the connection with the password and the choice of where to store it, or empty if the user
      *     cancels
@@ -41,6 +42,7 @@ public final class ConnectPrompts {
             Consumer<Optional<Connection>> closed) {
         ConnectForm form = connection.form();
         boolean usesKeychain = canRemember && connection.secrets() == Connection.Secrets.KEYCHAIN;
+        String missing = usesKeychain ? texts.get("connection.ask.missing") : "";
         PasswordField password = new PasswordField();
         password.setId("ask-password");
         CheckBox keychain = new Controls(texts, "connection").checkBox("keychain", usesKeychain);
@@ -53,7 +55,7 @@ public final class ConnectPrompts {
                         connection.name().isEmpty() ? form.user() : connection.name(),
                         form.user(),
                         form.withTunnel(form.addresses()))
-                .paragraph(usesKeychain ? texts.get("connection.ask.missing") : "")
+                .paragraph(form.password().isEmpty() ? missing : texts.get("accounts.SIGN_IN.rejected", form.user()))
                 .input(texts.get("connect.password"), password)
                 .add(keychain)
                 .ask(

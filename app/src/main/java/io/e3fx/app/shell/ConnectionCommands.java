@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import javafx.beans.value.ObservableValue;
 import javafx.stage.FileChooser;
 
@@ -40,6 +41,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     private final SettingsStore settingsStore;
     private final PageContext context;
     private final BiConsumer<ConnectionSettings, Connection> show;
+    private final Predicate<Connection> selectTab;
     private final BiConsumer<Connection, Connection> onEdited;
     private final Tunnels tunnels;
     private final ConnectionOpener opener;
@@ -50,6 +52,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
      * Creates the commands for one window.
      *
      * @param show opens a cluster in a tab
+     * @param selectTab selects a saved connection's tab, and returns whether it has one
      * @param onEdited receives a saved connection before and after an edit
      */
     ConnectionCommands(
@@ -57,11 +60,13 @@ final class ConnectionCommands implements WelcomePage.Connecting {
             SettingsStore settingsStore,
             PageContext context,
             BiConsumer<ConnectionSettings, Connection> show,
+            Predicate<Connection> selectTab,
             BiConsumer<Connection, Connection> onEdited) {
         this.host = host;
         this.settingsStore = settingsStore;
         this.context = context;
         this.show = show;
+        this.selectTab = selectTab;
         this.onEdited = onEdited;
         this.keychain = new KeychainUpdates(new KeychainPasswords(), this::all, host, context);
         this.memberOffer = new MemberOffer(
@@ -108,7 +113,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
 
     @Override
     public void open(Connection connection) {
-        if (!isOpening(connection).getValue()) {
+        if (!isOpening(connection).getValue() && !selectTab.test(connection)) {
             opener.open(connection, this::showDetected);
         }
     }

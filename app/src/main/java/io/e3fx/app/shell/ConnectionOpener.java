@@ -8,7 +8,9 @@ import io.e3fx.app.connect.KeychainPasswords;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.session.check.ApiSearch;
+import io.e3fx.app.session.check.CheckResult;
 import io.e3fx.app.session.check.ConnectionCheck;
+import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ssh.TunnelException;
@@ -126,19 +128,14 @@ final class ConnectionOpener {
                 .findFirst();
     }
 
-    /** Saves the password once it has passed the check, because a saved typo would never be asked for again. */
-    private void rememberPassword(ConnectionSettings access, Connection typed) {
+    /** Saves the password only if it has passed the check, because a saved typo would never be asked for again. */
+    private void rememberPassword(Connection typed, CheckResult check) {
         ConnectForm form = typed.form();
-        Runnable warn = () -> host.warn(text("connection.ask.notSaved", typed.name()));
         Consumer<Connection> remember = owner -> store.accept(owner.with(Connection.Secrets.KEYCHAIN)
                 .with(owner.form().withPasswords(form.password(), form.files().password())));
-        var _ = context.background()
-                .request(
-                        () -> new ConnectionCheck(access, context.environment().scheduler(), _ -> {}).run(),
-                        result -> ownerOfPassword(typed)
-                                .filter(_ -> result.isUsable())
-                                .ifPresentOrElse(remember, warn),
-                        _ -> warn.run());
+        ownerOfPassword(typed)
+                .filter(_ -> check.isUsable())
+                .ifPresentOrElse(remember, () -> host.warn(text("connection.ask.notSaved", typed.name())));
     }
 
     private String text(String name, Object... arguments) {
@@ -180,10 +177,14 @@ final class ConnectionOpener {
         }
 
         private void askIfNeeded(Connection found) {
-            if (!found.form().lacksPassword()) {
+            if (found.form().lacksPassword()) {
+                ask(found);
+            } else {
                 connect(found);
-                return;
             }
+        }
+
+        private void ask(Connection found) {
             boolean canRemember = ownerOfPassword(found).isPresent();
             ConnectPrompts.askPassword(host.window(), found, canRemember, context.texts(), reply -> {
                 remembersPassword = reply.filter(typed -> typed.secrets() == Connection.Secrets.KEYCHAIN)
@@ -193,7 +194,7 @@ final class ConnectionOpener {
         }
 
         private void connect(Connection ready) {
-            running = context.background().request(() -> reach(ready), this::finish, _ -> cancel());
+            running = context.background().request(() -> reach(ready), Runnable::run, _ -> cancel());
         }
 
         /** Blocks, and returns the action to run next on the FX thread. */
@@ -203,11 +204,11 @@ final class ConnectionOpener {
                 ConnectionSettings access = ready.form().access(tunnels).withEnvironment(context.environment());
                 Optional<ApiVersion> api = mode == Mode.CONNECT ? detectApi(access) : Optional.of(access.api());
                 return api.isEmpty()
-                        ? check
-                        : () -> show(access.with(ready.api().orElseGet(api::get)), ready);
+                        ? () -> finish(check)
+                        : verify(access.with(ready.api().orElseGet(api::get)), ready);
             } catch (ConnectForm.InvalidFieldException _) {
                 return mode == Mode.CONNECT
-                        ? check
+                        ? () -> finish(check)
                         : () -> warn(text("connection.notAgain", ready.form().addresses()), check);
             } catch (TunnelException e) {
                 ShownErrors.logCause(e.failure().kind());
@@ -228,15 +229,25 @@ final class ConnectionOpener {
             }
         }
 
-        private void show(ConnectionSettings access, Connection ready) {
-            target.accept(access, connection.with(ready.form()));
-            if (remembersPassword) {
-                rememberPassword(access, ready);
+        /** Checks a password that is to be remembered. Blocks, and returns the action to run next on the FX thread. */
+        private Runnable verify(ConnectionSettings access, Connection ready) throws InterruptedException {
+            Runnable show = () -> target.accept(access, connection.with(ready.form()));
+            if (!remembersPassword) {
+                return () -> finish(show);
             }
+            CheckResult check =
+                    new ConnectionCheck(access, context.environment().scheduler(), _ -> {}).run();
+            if (check.failure().orElse(null) instanceof ConnectionFinding.WrongUser) {
+                return () -> ask(ready);
+            }
+            return () -> finish(() -> {
+                show.run();
+                rememberPassword(ready, check);
+            });
         }
 
         private void warn(String message, Runnable showOptions) {
-            host.warn(message, text("connect.options"), showOptions);
+            finish(() -> host.warn(message, text("connect.options"), showOptions));
         }
     }
 }

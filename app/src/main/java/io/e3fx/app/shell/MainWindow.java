@@ -113,8 +113,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         this.context = context;
         this.statusLine = new StatusLine(context);
         this.diagnostics = new Diagnostics(log, this, context);
-        this.connections =
-                new ConnectionCommands(this, settingsStore, context, this::openRemote, this::connectionEdited);
+        this.connections = new ConnectionCommands(
+                this, settingsStore, context, this::openRemote, this::selectTabOf, this::connectionEdited);
         this.welcome = new WelcomePage(
                 clusters,
                 local,
@@ -221,6 +221,10 @@ public final class MainWindow implements PagesHost, AutoCloseable {
             settingsStore.forgetRecent(address);
             showRecent();
         });
+    }
+
+    private boolean selectTabOf(Connection connection) {
+        return remoteTabs.select(connection);
     }
 
     private void openRemote(ConnectionSettings found, Connection from) {

@@ -72,6 +72,16 @@ final class RemoteTabs {
         window.focusPage();
     }
 
+    /** Selects the tab that already has the saved connection's settings. Returns whether there is one. */
+    boolean select(Connection connection) {
+        Optional<Tab> current = tabOf(connection).filter(tab -> saved(tab).isPresent() && !outdated.contains(tab));
+        current.ifPresent(tab -> {
+            tabs.select(tab, connection.api().orElse(pages(tab).access().api()));
+            window.focusPage();
+        });
+        return current.isPresent();
+    }
+
     private Optional<Tab> find(ConnectionSettings access, Connection from) {
         if (from.name().isEmpty()) {
             return tabs.openedWith(access).filter(tab -> !outdated.contains(tab));
@@ -79,11 +89,14 @@ final class RemoteTabs {
         Optional<Tab> unsaved = tabs.openedWith(access)
                 .filter(named("")::contains)
                 .filter(tab -> actual(tab).form().connectsLike(from.with(access).form()));
+        return tabOf(from).or(() -> unsaved);
+    }
+
+    private Optional<Tab> tabOf(Connection from) {
         return named(from.name()).stream()
                 .filter(tab -> entered(tab).form().user().equals(from.form().user()))
                 .filter(tab -> outdated.contains(tab) || entered(tab).form().connectsLike(from.form()))
-                .findFirst()
-                .or(() -> unsaved);
+                .findFirst();
     }
 
     /** Shows the selected tab's cluster as another user. That user's tab follows the same connection. */

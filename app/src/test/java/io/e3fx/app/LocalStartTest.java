@@ -115,7 +115,7 @@ class LocalStartTest extends KitWindow {
         assertThat(driver.workspace().cluster().session().evidence().committedAt())
                 .isEmpty();
 
-        driver.advance(Duration.ofMillis(400));
+        driver.advance(Duration.ofSeconds(1));
         assertThat(driver.workspace().cluster().session().evidence().committedAt())
                 .isPresent();
     }

@@ -34,6 +34,9 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
     /** How long the first keys have the CPU to themselves, before the requests that can wait are sent. */
     private static final Duration FIRST_PAINT = Duration.ofMillis(300);
 
+    /** The probes wait longer, because a new member's first metrics and health check cost it much CPU time. */
+    private static final Duration FIRST_PROBES = Duration.ofSeconds(1);
+
     private final MainWindow window;
     private final SettingsStore settingsStore;
     private final PageContext context;
@@ -230,12 +233,16 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         pages.uncover();
         focusIfSelected(cluster);
         window.showStatus();
-        context.background().mailbox().postAfter(FIRST_PAINT, () -> {
-            if (!isClosed && pagesOf(cluster).contains(pages)) {
-                pages.setProbing(true);
-                if (searchesApi) {
-                    showApiInUse(cluster, pages);
-                }
+        runIfOpenAfter(FIRST_PROBES, pages, () -> pages.setProbing(true));
+        if (searchesApi) {
+            runIfOpenAfter(FIRST_PAINT, pages, () -> showApiInUse(cluster, pages));
+        }
+    }
+
+    private void runIfOpenAfter(Duration delay, ClusterPages pages, Runnable action) {
+        context.background().mailbox().postAfter(delay, () -> {
+            if (!isClosed && window.tabs().all().contains(pages)) {
+                action.run();
             }
         });
     }

@@ -6,6 +6,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
@@ -247,6 +248,9 @@ public final class NodeCache {
             client.createInOrder("/training/queue", "job", Ttl.NONE);
             client.members();
             client.stats();
+            client.version();
+            client.isReady();
+            client.send(RawRequest.parse("GET", "/metrics", Optional.empty()));
             client.deleteRecursively("/training");
         }
         try (V3Client client = new V3Client(List.of(member.endpoint()), ClientOptions.defaults())) {

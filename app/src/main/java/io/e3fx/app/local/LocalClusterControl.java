@@ -14,6 +14,7 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterListener;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.NotRunningException;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -150,6 +151,11 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     public void execute(ClusterCommand command) throws ClusterException, InterruptedException {
         try {
             var _ = cluster.execute(command, NodeRuntime.find());
+        } catch (NotRunningException failure) {
+            // A cancelled start has usually stopped the members already.
+            if (!(command instanceof ClusterCommand.Down)) {
+                throw failure;
+            }
         } finally {
             if (command instanceof ClusterCommand.Down) {
                 // The next action may need the lock.

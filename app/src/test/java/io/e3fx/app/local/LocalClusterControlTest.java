@@ -1,11 +1,16 @@
 package io.e3fx.app.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.NotRunningException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +22,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LocalClusterControlTest {
+
+    @Test
+    void stoppingAStoppedClusterSucceeds(@TempDir Path folder) throws Exception {
+        LocalClusterControl.create(folder.resolve("default"), ClusterSpec.ANY);
+        var control = new LocalClusterControl(folder.resolve("default"), new ClusterTexts(Texts.load()));
+
+        assertThatCode(() -> control.execute(new ClusterCommand.Down())).doesNotThrowAnyException();
+        assertThatThrownBy(() -> control.execute(new ClusterCommand.Kill("etcd1")))
+                .isInstanceOf(NotRunningException.class);
+    }
 
     @Test
     void reportsLocalizedErrorWhenClusterCannotBeOpened(@TempDir Path folder) throws IOException {

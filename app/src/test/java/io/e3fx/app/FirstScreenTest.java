@@ -90,6 +90,11 @@ class FirstScreenTest extends KitWindow {
         callKv("deleterange", "{\"key\":\"aw==\"}");
 
         requireOfferOfV2();
+        driver.expect("the main action", () -> driver.hasFocus("#show-other-api"));
+
+        cluster.http("DELETE", "/v2/keys/foo", "");
+        driver.advance(POLLS);
+        driver.expect("the focus follows the accent", () -> driver.hasFocus("#first-key"));
     }
 
     private void requireOfferOfV2() {

@@ -170,15 +170,15 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         onEmptyChanged = listener;
     }
 
-    /** Focuses the empty keyspace's New key button. Returns false if that is hidden or disabled. */
-    boolean focusNewKey() {
+    /** Focuses the empty keyspace's main button. Returns false if that is hidden or disabled. */
+    boolean focusEmptyKeyspace() {
         return showsEmptyKeyspace() && empty.orElseThrow().focus();
     }
 
     void focusValue() {
         if (content.shows(directory)) {
             directory.table().requestFocus();
-        } else if (!focusNewKey()) {
+        } else if (!focusEmptyKeyspace()) {
             editor.focus();
         }
     }

@@ -103,10 +103,14 @@ final class EmptyKeyspace extends VBox {
         local.ifPresent(model -> page.scope().onChange(this::update, model.stateProperty()));
     }
 
-    /** Focuses the New key button. Returns false if no key can be created. */
+    /** Focuses the accented button. Returns false if that cannot be used. */
     boolean focus() {
-        newKey.requestFocus();
-        return !newKey.isDisabled() && !cluster.session().isSnapshot();
+        mainButton().requestFocus();
+        return !mainButton().isDisabled() && !cluster.session().isSnapshot();
+    }
+
+    private Button mainButton() {
+        return showOther.isVisible() ? showOther : newKey;
     }
 
     /** Lists the endpoints. One that differs from the first only in its port is shortened to that port. */
@@ -139,7 +143,11 @@ final class EmptyKeyspace extends VBox {
         Nodes.toggleStyleClass(head, "running", isRunning && other.isEmpty());
         addresses.setText(abbreviate(localEndpoints()));
         Nodes.show(endpoints, isRunning);
+        boolean hadFocus = mainButton().equals(getScene().getFocusOwner());
         Nodes.show(showOther, other.isPresent());
+        if (hadFocus && !mainButton().equals(getScene().getFocusOwner())) {
+            mainButton().requestFocus();
+        }
         Nodes.toggleStyleClass(newKey, Styles.ACCENT, other.isEmpty());
 
         // The examples write a key, and a terminal has none of the connection's safeguards.

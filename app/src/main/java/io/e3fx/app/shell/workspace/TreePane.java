@@ -130,13 +130,13 @@ final class TreePane extends BorderPane implements AutoCloseable {
     }
 
     /**
-     * Focuses the search results if they are shown, and otherwise the tree. If the tree is empty, focuses the New Key
-     * button instead of the tree.
+     * Focuses the search results if they are shown, and otherwise the tree. If the tree is empty, focuses the empty
+     * keyspace's main button instead.
      */
     void focusTree() {
         if (search.results().isVisible()) {
             search.list().requestFocus();
-        } else if (!center.focusNewKey()) {
+        } else if (!center.focusEmptyKeyspace()) {
             tree.control().requestFocus();
         }
     }

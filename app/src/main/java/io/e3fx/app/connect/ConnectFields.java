@@ -153,6 +153,8 @@ final class ConnectFields extends VBox {
     /** Shows the problem below the name until that is edited. */
     void rejectName(String problem) {
         nameProblem.setText(problem);
+        // A TabPane does not notice that the content of a tab has grown.
+        sections.requestLayout();
         markInvalid(Optional.of(Setting.NAME));
         reveal(Setting.NAME);
     }

@@ -10,6 +10,8 @@ import javafx.geometry.Bounds;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConflictWindowTest extends EditorWindow {
 
@@ -61,6 +63,25 @@ class ConflictWindowTest extends EditorWindow {
         driver.click("#dialog-action");
         driver.expect("the conflict", () -> driver.showsPartly("Not saved"));
         assertThat(get("/k")).isEqualTo("unseen");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void saveDuringAMergeShowsTheDiffInOneDialog(boolean isProduction) {
+        if (isProduction) {
+            run(AppCommand.PRODUCTION);
+        }
+        put("/k", "theirs");
+        driver.click("#editor-notice");
+        driver.click("#merge");
+        driver.click("#resolution-MINE");
+
+        driver.press(KeyCode.SHORTCUT, KeyCode.S);
+
+        driver.expect("the diff", () -> driver.isUsable(".in-dialog #difference"));
+        assertThat(get("/k")).isEqualTo("theirs");
+        driver.click("#dialog-action");
+        assertThat(get("/k")).isEqualTo("mine");
     }
 
     @Test

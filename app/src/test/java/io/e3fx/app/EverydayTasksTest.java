@@ -118,6 +118,27 @@ class EverydayTasksTest extends EditorWindow {
     }
 
     @Test
+    void changesAYamlItemWhileAColleagueChangesAnother() {
+        String routes = "routes:\n- id: a\n  timeout: %d\n- id: b\n  timeout: %d";
+        put("/app/routes", routes.formatted(5, 5));
+        connect();
+        goTo("/app/routes");
+
+        focusEndOfValue();
+        driver.type("0");
+        put("/app/routes", routes.formatted(60, 5));
+        driver.click("#editor-notice");
+        driver.click("#merge");
+        driver.click("#use-merged");
+        driver.expect(
+                "only my change", () -> driver.isUsable("#difference") && driver.shows("1 line added, 1 removed"));
+        driver.press(KeyCode.SHORTCUT, KeyCode.S);
+
+        assertStored(Map.of("/app/routes", routes.formatted(60, 50)));
+        assertShown("/app/routes", routes.formatted(60, 50));
+    }
+
+    @Test
     void keepsOwnVersionAfterAConflict() {
         put("/app/owner", "team");
         connect();

@@ -20,6 +20,8 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leases and TTLs in the window. */
 class LeaseWindowTest extends KitWindow {
@@ -115,6 +117,32 @@ class LeaseWindowTest extends KitWindow {
         assertThat(cluster.entry("/session/one").orElseThrow().lease()).isEqualTo(lease);
         driver.click("#dialog-action");
         assertThat(cluster.entry("/session/one").orElseThrow().lease()).isNotIn(0L, lease);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void extendsOwnTtlWithoutAskingUntilItsLeaseIsSharedOrKeptAlive(boolean isShared) {
+        put("/flag", "on");
+        connect();
+        driver.reveal("/flag");
+        driver.choose(AppCommand.TTL);
+        driver.enter("#ttl-dialog-time", "330");
+        driver.click("#dialog-action");
+
+        for (String extended : List.of("15 min", "25 min")) {
+            driver.click("#ttl-more-600");
+            driver.expect(extended, () -> timeLeft().startsWith(extended));
+        }
+
+        if (isShared) {
+            cluster.put("/other", "held", cluster.entry("/flag").orElseThrow().lease());
+        } else {
+            driver.click("#lease");
+            driver.click("#leases-keep");
+            driver.open("keys");
+        }
+        driver.click("#ttl-more-600");
+        driver.expect("the question", () -> driver.showsPartly("is attached to lease"));
     }
 
     @Test

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
+import java.time.Duration;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
+import javafx.scene.control.Labeled;
 import org.junit.jupiter.api.Test;
 
 class NarrowWindowTest extends KitWindow {
@@ -38,6 +40,28 @@ class NarrowWindowTest extends KitWindow {
         Bounds bounds = FxExtension.onFx(() -> details.localToScene(details.getLayoutBounds()));
         assertThat(bounds.getMaxX()).isLessThanOrEqualTo(680);
         assertThat(bounds.getWidth()).isGreaterThan(300);
+    }
+
+    @Test
+    void eventsShowTheChangeAndLeasesTheirKeys() {
+        resize(680);
+        openKey();
+        driver.open("events");
+        cluster.put("/app/held", "new", cluster.grantLease(Duration.ofHours(1)));
+        expectWholeCell("#events-table", "new");
+
+        driver.open("leases");
+        expectWholeCell("#leases-table", "/app/held");
+    }
+
+    private void expectWholeCell(String table, String text) {
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect(
+                text + " inside the window",
+                () -> driver.robot().lookup(table + " .table-cell").queryAllAs(Labeled.class).stream()
+                        .filter(cell -> text.equals(cell.getText()) && Driver.isShown(cell))
+                        .anyMatch(cell ->
+                                cell.localToScene(cell.getLayoutBounds()).getMaxX() <= 680));
     }
 
     private void openKey() {

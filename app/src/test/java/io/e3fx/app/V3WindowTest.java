@@ -355,6 +355,19 @@ class V3WindowTest extends KitWindow {
     }
 
     @Test
+    void starAddsAndRemovesTheBookmarkOfTheOpenKey() {
+        put("/a/key", "value");
+        connect();
+        driver.reveal("/a/key");
+        driver.click("#bookmarks");
+
+        driver.click("Bookmark /a/key");
+        driver.expect("the bookmark", () -> foundKeys().equals(List.of("/a/key")));
+        driver.click("Remove bookmark /a/key");
+        driver.expect("no bookmark", () -> foundKeys().isEmpty());
+    }
+
+    @Test
     void supportsSearchBookmarksAndPathCompletion() {
         put("/deep/in/a/place", "needle");
         put("/deep/other", "hay");

@@ -2,6 +2,7 @@ package io.e3fx.app.page;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.page.Availability.Need;
+import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Form;
@@ -13,6 +14,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.task.Growth;
@@ -212,10 +214,34 @@ public final class Safeguard {
                 .request(
                         () -> ExpiringKeys.find(cluster.access(), paths),
                         leased -> {
-                            if (leased.mayExist()) {
+                            boolean replacesOwnTtl = !removesTtl
+                                    && !leased.hasUnread()
+                                    && leased.first()
+                                            .filter(key -> cluster.hasGranted(key.lease()))
+                                            .isPresent();
+                            if (replacesOwnTtl) {
+                                confirmIfInUse(leased, change);
+                            } else if (leased.mayExist()) {
                                 confirmDetach(leased, removesTtl, change);
                             } else {
                                 change.run();
+                            }
+                        },
+                        this::warn);
+    }
+
+    /** A lease that this tab has granted is just the key's TTL, unless it has been put to another use since. */
+    private void confirmIfInUse(ExpiringKeys leased, Runnable change) {
+        ClusterLeases leases = cluster.session().leases().orElseThrow();
+        KeyNode key = leased.first().orElseThrow();
+        var _ = context.background()
+                .request(
+                        () -> leases.isOnlyTtlOf(key.lease(), key.path().key()),
+                        isOnlyTtl -> {
+                            if (isOnlyTtl) {
+                                change.run();
+                            } else {
+                                confirmDetach(leased, false, change);
                             }
                         },
                         this::warn);

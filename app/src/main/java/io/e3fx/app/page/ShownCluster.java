@@ -87,6 +87,9 @@ public interface ShownCluster {
     /** Whether this change of a key was made through this page. */
     boolean isOwn(TreePath key, long modRevision);
 
+    /** Whether this page has granted the lease to give a key a TTL. */
+    boolean hasGranted(long lease);
+
     /** The member that the page last read from, or the first configured endpoint before any read. */
     default Endpoint endpoint() {
         return statusProperty()

@@ -44,6 +44,7 @@ public final class ClusterLeases {
     private final LeaseAccess actions;
     private final LeaseAccess polls;
     private final Scheduler scheduler;
+    private final Queue<Long> keptAlive = new ConcurrentLinkedQueue<>();
 
     /**
      * Creates an instance for one cluster.
@@ -200,7 +201,19 @@ public final class ClusterLeases {
 
     /** See {@link LeaseAccess#keepAlive}. */
     public void keepAlive(long id) throws EtcdException, InterruptedException {
-        polls.keepAlive(id);
+        keptAlive.add(id);
+        try {
+            polls.keepAlive(id);
+        } finally {
+            keptAlive.remove(id);
+        }
+    }
+
+    /** Whether the lease has only this key, and this session does not keep it alive. */
+    public boolean isOnlyTtlOf(long id, Key key) throws EtcdException, InterruptedException {
+        return !keptAlive.contains(id)
+                && read(List.of(id), Priority.IMMEDIATE).leases().stream()
+                        .anyMatch(lease -> lease.keys().equals(List.of(key)));
     }
 
     /** Reads the TTLs that a read at an earlier revision does not return. Omits leases that no longer exist. */

@@ -83,6 +83,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     private final ConnectionWriteRule writeRule;
     private final ClusterClient client;
     private final ClusterClient pollClient;
+    private final Optional<ClusterLeases> leases;
     private final ClusterClient anyClusterClient;
     private final ClusterClient probeClient;
     private final V2Client http;
@@ -133,6 +134,9 @@ public final class Session implements KeyspaceSession, RawRequests {
                 access,
                 options.withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_RESPONSE))
                         .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
+        leases = client instanceof V3Client v3 && pollClient instanceof V3Client polls
+                ? Optional.of(new ClusterLeases(v3.leases(), polls.leases(), access.scheduler()))
+                : Optional.empty();
         this.anyClusterClient = Clients.open(
                 access,
                 access.optionsForAnyCluster()
@@ -386,9 +390,7 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     @Override
     public Optional<ClusterLeases> leases() {
-        return client instanceof V3Client actions && pollClient instanceof V3Client polls
-                ? Optional.of(new ClusterLeases(actions.leases(), polls.leases(), access.scheduler()))
-                : Optional.empty();
+        return leases;
     }
 
     @Override

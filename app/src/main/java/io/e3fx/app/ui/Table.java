@@ -137,6 +137,15 @@ public final class Table<T> extends TableView<T> {
         return this;
     }
 
+    /** Hides the last added column while the table is narrower than this, to leave space for more important ones. */
+    public Table<T> hiddenBelow(double tableWidth) {
+        getColumns()
+                .getLast()
+                .visibleProperty()
+                .bind(widthProperty().isEqualTo(0).or(widthProperty().greaterThanOrEqualTo(tableWidth)));
+        return this;
+    }
+
     /** Makes the last added column sortable, with this ascending order. */
     public Table<T> sortedBy(Comparator<T> order) {
         getColumns().getLast().setSortable(true);

@@ -4,17 +4,22 @@ import io.e3fx.keyspace.task.Messages;
 import io.e3fx.launcher.health.FindingText;
 import io.e3fx.launcher.recovery.RecoveryText;
 import io.e3fx.launcher.transfer.TransferTexts;
+import io.e3fx.text.Durations;
 import java.text.MessageFormat;
 import java.text.NumberFormat;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.MissingResourceException;
 import java.util.ResourceBundle;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The app's UI text in the user's language. Immutable. */
 public final class Texts implements Messages {
+
+    private static final Pattern UNIT = Pattern.compile("[a-z]+");
 
     private final ResourceBundle bundle;
     private final List<ResourceBundle> bundles;
@@ -75,6 +80,11 @@ public final class Texts implements Messages {
         return isLiteral
                 ? pattern
                 : new MessageFormat(pattern, Locale.getDefault(Locale.Category.FORMAT)).format(arguments);
+    }
+
+    /** Formats a duration for a sentence, with the units of the language. */
+    public String duration(Duration duration) {
+        return UNIT.matcher(Durations.text(duration)).replaceAll(unit -> get("duration." + unit.group()));
     }
 
     public boolean isChinese() {

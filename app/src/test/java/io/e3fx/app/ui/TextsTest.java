@@ -7,6 +7,7 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.text.MessageFormat;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -25,6 +26,14 @@ class TextsTest {
     private static final List<String> BUNDLES = List.of(
             "app/messages", "launcher/health/findings", "launcher/transfer/transfer", "launcher/recovery/recovery");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d+");
+
+    @Test
+    void durationsInChineseSentencesHaveChineseUnits() {
+        Texts chinese = new Texts(ResourceBundle.getBundle("io.e3fx.app.messages", Locale.forLanguageTag("zh-Hans")));
+
+        assertThat(chinese.get("storage.age", chinese.duration(Duration.ofSeconds(95))))
+                .isEqualTo("扫描于 1 分钟 35 秒前。");
+    }
 
     @Test
     void sharedTextWithoutArgumentsReadsAsInTheCommand() {

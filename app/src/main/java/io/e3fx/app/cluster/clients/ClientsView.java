@@ -193,7 +193,7 @@ final class ClientsView extends BorderPane {
                 .map(top -> top.requestsPerSecond() == 0
                         ? top.name()
                         : ui.text("busiest", top.name(), top.requestsPerSecond(), top.keys()))
-                .orElseGet(() -> ui.text("idle", Durations.text(client.idle())));
+                .orElseGet(() -> ui.text("idle", ui.texts().duration(client.idle())));
     }
 
     private List<String> watches(ClientReport client) {

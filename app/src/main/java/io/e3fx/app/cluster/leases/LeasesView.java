@@ -79,6 +79,7 @@ final class LeasesView extends BorderPane {
         }
         table.column("granted", 130, id -> text(id, lease -> Durations.text(lease.grantedTtl())))
                 .atLeast(120)
+                .hiddenBelow(isLive ? 690 : 500)
                 .column("keys", 70, id -> text(id, lease -> Texts.number(lease.keyCount())))
                 .column("attached", 220, id -> list.isDenied(id) ? ui.text("denied") : text(id, this::preview))
                 .atLeast(130);

@@ -10,7 +10,6 @@ import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.usage.Usage;
 import io.e3fx.launcher.usage.UsageNode;
-import io.e3fx.text.Durations;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -123,7 +122,8 @@ final class StorageView extends BorderPane {
             }
             if (!usage.isSnapshot()) {
                 long revisions = cluster.getValue().etcdIndex().orElse(0) - usage.revision();
-                age.setText(texts.get(revisions > 0 ? "outdated" : "age", Durations.text(model.age()), revisions));
+                age.setText(texts.get(
+                        revisions > 0 ? "outdated" : "age", texts.texts().duration(model.age()), revisions));
                 Nodes.toggleStyleClass(age, Styles.WARNING, revisions > 0);
                 body.setBottom(age);
             }

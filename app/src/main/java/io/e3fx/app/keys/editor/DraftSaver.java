@@ -36,6 +36,11 @@ final class DraftSaver {
     /** One write of a save. {@code repeats} counts how often the save has merged again. */
     private record Attempt(TreePath key, Bytes sent, Charset charset, int repeats) {}
 
+    /** Runs {@code save} if the change may be written. */
+    interface Review {
+        void ask(TreePath key, Bytes before, Bytes after, Runnable save);
+    }
+
     DraftSaver(EditorViewModel editor, KeyAccess access, Background background, InstantSource clock) {
         this.editor = editor;
         this.access = access;
@@ -44,7 +49,7 @@ final class DraftSaver {
     }
 
     /** Passes the input to the key's state. If that starts a save, has it reviewed and sends it. */
-    void save(EditState.Editing editing, Input input, Charset charset) {
+    void save(EditState.Editing editing, Input input, Charset charset, Review review) {
         TreePath key = editing.base().path();
         Runnable send = () -> send(new Attempt(key, editing.draft(), charset, 0), input);
         // A save over a known change only confirms the conflict, unless it can merge again.
@@ -55,8 +60,7 @@ final class DraftSaver {
         }
         boolean isRemoved = editing.theirs() instanceof EditState.Theirs.Removed;
         Bytes before = saving.base().value().filter(_ -> !isRemoved).orElse(Bytes.EMPTY);
-        editor.listener()
-                .review(key, EncodedText.toUtf8(before, charset), EncodedText.toUtf8(editing.draft(), charset), send);
+        review.ask(key, EncodedText.toUtf8(before, charset), EncodedText.toUtf8(editing.draft(), charset), send);
     }
 
     private void send(Attempt attempt, Input input) {

@@ -79,7 +79,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         value = new ValuePane(texts.get("editor.value.accessible"), values);
         Button back = new Controls(texts, "compare").button("back", Icon.EDIT, this::back);
         comparison = new ComparisonView(values.background(), texts, back);
-        merge = new MergeView(values.background(), texts, pages::useMerged, this::back);
+        merge = new MergeView(values.background(), texts, this::useMerged, this::back);
         comparisonFinder = new Finder(values, comparison.lines(), (_, _) -> {}, comparison::focus);
         comparison.setFindBar(comparisonFinder.bar());
         comparison.addEventHandler(KeyEvent.KEY_PRESSED, comparisonFinder::escape);
@@ -175,6 +175,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
 
     /** Saves the draft. During a merge, saves its result or says what is unresolved. */
     public void save() {
+        boolean needsReview = isMergingLines();
         if (pages.pageProperty().get() instanceof Page.Merging merging) {
             Optional<String> result = merging.merge().result();
             if (result.isEmpty()) {
@@ -182,12 +183,30 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                 banner.showUnresolved(merging.merge());
                 return;
             }
-            pages.useMerged(result.get());
+            useMerged(result.get());
         }
-        model.save();
+        if (needsReview) {
+            model.saveAfterReview();
+        } else {
+            model.save();
+        }
         if (model.stateProperty().get() instanceof EditState.Editing editing && !editing.canSave()) {
             banner.pane().open();
         }
+    }
+
+    /** A merge by line can revert or misplace an edit, so its result opens as a diff against the server's value. */
+    private void useMerged(String text) {
+        boolean needsReview = isMergingLines();
+        pages.useMerged(text);
+        if (needsReview) {
+            toggleComparison();
+        }
+    }
+
+    private boolean isMergingLines() {
+        return pages.pageProperty().get() instanceof Page.Merging merging
+                && !merging.merge().isByField();
     }
 
     /** Switches between showing the value and showing a diff of the unsaved changes. */

@@ -72,6 +72,11 @@ public final class EditorViewModel {
             save.run();
         }
 
+        /** Called instead of {@link #review} for a merged text whose diff the user has not seen yet. */
+        default void reviewMerged(TreePath key, Bytes before, Bytes after, Runnable save) {
+            review(key, before, after, save);
+        }
+
         default void saved(TreePath key, long modRevision) {}
 
         /** Called instead of {@link #saved} if the save merged newer changes. */
@@ -393,6 +398,11 @@ public final class EditorViewModel {
         write(new Input.Save(charset));
     }
 
+    /** Saves a merged text once the user has seen how it differs from the server's value. */
+    void saveAfterReview() {
+        write(new Input.Save(charset), listener::reviewMerged);
+    }
+
     /** Saves the draft despite a warning. */
     public void saveAnyway() {
         write(new Input.SaveAnyway());
@@ -403,11 +413,15 @@ public final class EditorViewModel {
         write(new Input.Recreate(charset));
     }
 
-    /** Does nothing if a save is already in flight. */
     private void write(Input input) {
+        write(input, listener::review);
+    }
+
+    /** Does nothing if a save is already in flight. */
+    private void write(Input input, DraftSaver.Review review) {
         finishTyping();
         if (!isSavingBlocked && state.get() instanceof EditState.Editing editing) {
-            saver.save(editing, input, charset);
+            saver.save(editing, input, charset, review);
         }
     }
 

@@ -75,13 +75,17 @@ final class EventsView extends BorderPane {
                 new Updates(), ChangeSummaries.READ_DELAY, page.context().background(), texts);
         table = ui.<ObservedEvent>table("table", "accessible")
                 .column("time", 85, seen -> seen.seenAt().map(TIME::format).orElse(ui.text("earlier")))
+                .hiddenBelow(500)
                 .revisionColumn("index", seen -> Texts.number(seen.event().revision()))
+                .hiddenBelow(680)
                 .column("kind", 115, seen -> ui.text(seen.kind().name()), EventsView::drawKind)
+                .hiddenBelow(400)
                 .keyColumn("key", 400, seen -> node(seen).path().toString())
                 .column("own", 110, this::origin)
+                .hiddenBelow(760)
                 .column("value", 330, this::change)
                 .onOpen(seen -> page.cluster().keys().reveal(node(seen).path()));
-        // Only the key and the change give way in a narrow window.
+        // Only the key and the change shrink in a narrow window.
         Stream.of(0, 1, 2, 4).map(table.getColumns()::get).forEach(column -> column.setMinWidth(column.getPrefWidth()));
         table.empty().display(Icon.LIVE, ui.text("none.title"), ui.text("none.sentence"));
         previousValue = new Latest(page.context().background());

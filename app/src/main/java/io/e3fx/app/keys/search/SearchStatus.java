@@ -24,7 +24,7 @@ final class SearchStatus extends VBox {
     private final SearchViewModel model;
     private final SearchForm form;
 
-    SearchStatus(Page page, SearchViewModel model, SearchForm form) {
+    SearchStatus(Page page, SearchViewModel model, SearchForm form, Node bookmarkButton) {
         this.page = page;
         this.model = model;
         this.form = form;
@@ -69,7 +69,7 @@ final class SearchStatus extends VBox {
                 link("values", this::offersValues, form::searchValues),
                 Nodes.spacer(),
                 link("stop", now -> now.state() instanceof State.Running, model::stop));
-        getChildren().addAll(fixed, status, next);
+        getChildren().addAll(bookmarkButton, fixed, status, next);
     }
 
     private boolean offersValues(Results now) {

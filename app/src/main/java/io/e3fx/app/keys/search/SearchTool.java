@@ -27,6 +27,7 @@ import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ListView;
+import javafx.scene.control.OverrunStyle;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
@@ -82,6 +83,7 @@ public final class SearchTool {
                 page.context().background());
         form = new SearchForm(page.context().texts(), keys.top(), this::search);
         view = new SearchView(page, model, form, commands, operations, this::open);
+        view.setTop(new SearchStatus(page, model, form, bookmarkButton()));
         Nodes.shownWhen(view, model.resultsProperty().map(now -> !(now.state() instanceof State.None)));
         Button clear = Nodes.iconButton(Icon.CLOSE, page.text("search.close"), this::leave, Styles.SMALL, "clear");
         clear.setId("search-close");
@@ -157,6 +159,28 @@ public final class SearchTool {
             find("");
             showBookmarks();
         }
+    }
+
+    private Node bookmarkButton() {
+        Button button = Nodes.button(Icon.STAR, "", () -> pathToMark().ifPresent(this::mark), Styles.SMALL);
+        button.setId("search-bookmark");
+        button.setMinWidth(0);
+        button.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
+        Runnable update = () -> {
+            Optional<TreePath> path = pathToMark();
+            boolean isMarked =
+                    path.filter(bookmarks.pathsProperty().get()::contains).isPresent();
+            button.setText(path.map(key -> page.text(isMarked ? "bookmark.remove" : "bookmark.add", key.toString()))
+                    .orElseGet(() -> page.text(BOOKMARK.textKey())));
+            button.setDisable(path.isEmpty());
+        };
+        page.scope().onChange(update, keys.selectedProperty(), keys.shownProperty(), bookmarks.pathsProperty());
+        return Nodes.shownWhen(button, model.resultsProperty().map(now -> now.state() instanceof State.Bookmarks));
+    }
+
+    /** The list of bookmarks covers the tree and its selection, but not the open key or directory. */
+    private Optional<TreePath> pathToMark() {
+        return keys.selectedProperty().get().or(keys.shownProperty()::get).filter(path -> !path.isRoot());
     }
 
     private void showBookmarks() {

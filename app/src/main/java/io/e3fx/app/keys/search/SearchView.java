@@ -118,7 +118,6 @@ final class SearchView extends BorderPane {
                 action("time", AppCommand.TTL, () -> commands.run(AppCommand.TTL)),
                 action("delete", AppCommand.DELETE, () -> commands.run(AppCommand.DELETE)));
         actions.getStyleClass().add("search-actions");
-        setTop(new SearchStatus(page, model, form));
         setCenter(list);
         setBottom(actions);
         Ticker ticker = new Ticker(page.context().clock(), Duration.ofSeconds(1), this::tick);

@@ -44,7 +44,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
-/** Provides undo, redo, and the Changes pane with its tasks and drafts. Confined to the FX thread. */
+/** Provides undo, redo, and the "My changes" pane with its tasks and drafts. Confined to the FX thread. */
 public final class ChangesTool implements ChangesView.Actions, Tool {
 
     public static final AppCommand UNDO =

@@ -1,4 +1,4 @@
-/** The Changes pane with its journal and tasks, and the undo and redo commands. */
+/** The "My changes" pane with its journal and tasks, and the undo and redo commands. */
 @NullMarked
 package io.e3fx.app.keys.undo;
 

@@ -330,6 +330,11 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         return changes.ownActivity(key, modRevision).isPresent();
     }
 
+    @Override
+    public boolean hasGranted(long lease) {
+        return access().hasGranted(lease);
+    }
+
     /** Connects, and shows the start directory. */
     void start() {
         keys.open(keys.top());

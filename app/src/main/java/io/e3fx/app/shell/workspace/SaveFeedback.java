@@ -10,20 +10,33 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
 
-/** Shows a change before it is saved in production, and reports saves and discarded drafts. Confined to the FX thread. */
+/** Shows a merged text or a change to production before it is saved, and reports saves and discarded drafts. Confined to the FX thread. */
 record SaveFeedback(Page page, Runnable focusValue) implements EditorViewModel.Listener {
 
     @Override
     public void review(TreePath key, Bytes before, Bytes after, Runnable save) {
-        if (!page.safeguard().productionProperty().get()) {
+        if (isProduction()) {
+            confirm("review", key, before, after, save);
+        } else {
             save.run();
-            return;
         }
+    }
+
+    @Override
+    public void reviewMerged(TreePath key, Bytes before, Bytes after, Runnable save) {
+        confirm(isProduction() ? "review" : "review.merged", key, before, after, save);
+    }
+
+    private boolean isProduction() {
+        return page.safeguard().productionProperty().get();
+    }
+
+    private void confirm(String question, TreePath key, Bytes before, Bytes after, Runnable save) {
         ComparisonView comparison =
                 new ComparisonView(page.context().background(), page.context().texts());
         comparison.show(key.toString(), before, after);
         comparison
-                .addTo(page.form(Icon.SAVE, "review", page.host().title(page.cluster())))
+                .addTo(page.form(Icon.SAVE, question, page.host().title(page.cluster())))
                 .confirm(save);
     }
 

@@ -13,7 +13,6 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.icons.Icon;
-import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -141,7 +140,7 @@ final class StaleBanner {
     private void showOutage(ConnectionStatus now, String message) {
         Texts texts = context.texts();
         Instant present = context.clock().instant();
-        String age = Durations.text(Duration.between(now.since().orElse(present), present));
+        String age = texts.duration(Duration.between(now.since().orElse(present), present));
         Optional<MemberData> shown = memberData.shownProperty().get();
         if (shown.isPresent()) {
             String source = texts.get(

@@ -3,21 +3,17 @@ package io.e3fx.app.ui.diff;
 import io.e3fx.app.format.Insertions;
 import io.e3fx.app.format.JsonMerge;
 import io.e3fx.app.format.ValueLines;
-import io.e3fx.app.format.YamlOutline;
 import io.e3fx.app.ui.diff.Sections.Span;
-import io.e3fx.app.ui.diff.YamlDisputes.Dispute;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * A three-way merge, by field for JSON and otherwise by line. A change made on one side, or identically on both, is
- * applied once; different changes to the same field, YAML list or lines are a conflict. Immutable.
+ * applied once; different changes to the same field or lines are a conflict. Immutable.
  *
  * @param parts the parts of the merged value, in order
  * @param isByField whether the parts are pieces of JSON rather than whole lines
@@ -36,15 +32,11 @@ public record Merge(List<Part> parts, boolean isByField) {
          * @param base the original lines
          * @param mine the lines in the draft
          * @param theirs the lines on the server
-         * @param field the path of the JSON field, or of the YAML list or key
+         * @param field the path of the JSON field; an empty string for ambiguous lines
          * @param both the elements of both sides, if both have only inserted into a list
          */
         record Conflict(String base, String mine, String theirs, Optional<String> field, Optional<String> both)
-                implements Part {
-            Conflict(String base, String mine, String theirs) {
-                this(base, mine, theirs, Optional.empty(), Optional.empty());
-            }
-        }
+                implements Part {}
     }
 
     /** The side that a part comes from. */
@@ -86,21 +78,7 @@ public record Merge(List<Part> parts, boolean isByField) {
     }
 
     static Merge byLine(String base, String mine, String theirs) {
-        YamlDisputes yaml = new YamlDisputes(YamlOutline.of(base), YamlOutline.of(mine), YamlOutline.of(theirs));
-        Merge merge = new Merger(ValueLines.of(base), ValueLines.of(mine), ValueLines.of(theirs), yaml).merge();
-        if (yaml.isWrong(merge.text(Part.Conflict::mine), merge.text(Part.Conflict::theirs))) {
-            return new Merge(List.of(new Part.Conflict(base, mine, theirs, Optional.of(""), Optional.empty())), false);
-        }
-        return merge;
-    }
-
-    private String text(Function<Part.Conflict, String> side) {
-        return parts.stream()
-                .map(part -> switch (part) {
-                    case Part.Settled settled -> settled.text();
-                    case Part.Conflict conflict -> side.apply(conflict);
-                })
-                .collect(Collectors.joining());
+        return new Merger(ValueLines.of(base), ValueLines.of(mine), ValueLines.of(theirs)).merge();
     }
 
     /** Merges the hunks of both sides in one pass. Not thread-safe. */
@@ -111,39 +89,28 @@ public record Merge(List<Part> parts, boolean isByField) {
         private final List<ValueLines.Hunk> myHunks;
         private final List<ValueLines.Hunk> theirHunks;
         private final List<Part> parts = new ArrayList<>();
-        private final Deque<Dispute> disputes;
+        private final Deque<Span> ambiguous;
         private int myNext;
         private int theirNext;
 
-        Merger(List<String> base, List<String> mine, List<String> theirs, YamlDisputes yaml) {
+        Merger(List<String> base, List<String> mine, List<String> theirs) {
             this.base = base;
             this.mine = mine;
             this.theirs = theirs;
             this.myHunks = ValueLines.hunks(base, mine);
             this.theirHunks = ValueLines.hunks(base, theirs);
-            this.disputes = new ArrayDeque<>(withAmbiguousLines(yaml.find(myHunks, theirHunks)));
-        }
-
-        /** Where the YAML parser has found a dispute, its bounds are exact and take precedence. */
-        private List<Dispute> withAmbiguousLines(List<Dispute> named) {
             List<Span> spans = new ArrayList<>(new AmbiguousLines(base, mine).editedBy(theirHunks, myHunks));
             spans.addAll(new AmbiguousLines(base, theirs).editedBy(myHunks, theirHunks));
-            List<Dispute> all = new ArrayList<>(named);
-            for (Span span : spans) {
-                if (named.stream().noneMatch(other -> other.from() < span.to() && span.from() < other.to())) {
-                    all.add(new Dispute(span.from(), span.to(), "", false));
-                }
-            }
-            all.sort(Comparator.comparingInt(Dispute::from));
-            return all;
+            spans.sort(Comparator.comparingInt(Span::from));
+            this.ambiguous = new ArrayDeque<>(spans);
         }
 
         Merge merge() {
             int done = 0;
             while (myNext < myHunks.size() || theirNext < theirHunks.size()) {
                 int start = Math.min(start(myHunks, myNext), start(theirHunks, theirNext));
-                if (!disputes.isEmpty()) {
-                    start = Math.min(start, disputes.getFirst().from());
+                if (!ambiguous.isEmpty()) {
+                    start = Math.min(start, ambiguous.getFirst().from());
                 }
                 settle(Origin.BASE, base.subList(done, start));
                 done = takeRegion(start);
@@ -157,7 +124,7 @@ public record Merge(List<Part> parts, boolean isByField) {
         }
 
         /**
-         * Merges one region: a chain of overlapping or adjacent hunks and disputes that begins at line {@code start} of
+         * Merges one region: a chain of overlapping or adjacent hunks and spans that begins at line {@code start} of
          * the base text. Returns the base line at which the region ends.
          */
         private int takeRegion(int start) {
@@ -165,15 +132,15 @@ public record Merge(List<Part> parts, boolean isByField) {
             int theirFirst = theirNext;
             int end = start;
             int changeEnd = start;
-            List<Dispute> covered = new ArrayList<>();
+            boolean isAmbiguous = false;
             while (true) {
                 if (myNext < myHunks.size() && touches(myHunks.get(myNext), end, changeEnd)) {
                     changeEnd = Math.max(changeEnd, myHunks.get(myNext++).to());
                 } else if (theirNext < theirHunks.size() && touches(theirHunks.get(theirNext), end, changeEnd)) {
                     changeEnd = Math.max(changeEnd, theirHunks.get(theirNext++).to());
-                } else if (!disputes.isEmpty() && disputes.getFirst().from() <= end) {
-                    covered.add(disputes.removeFirst());
-                    end = Math.clamp(covered.getLast().to(), end, base.size());
+                } else if (!ambiguous.isEmpty() && ambiguous.getFirst().from() <= end) {
+                    isAmbiguous = true;
+                    end = Math.clamp(ambiguous.removeFirst().to(), end, base.size());
                 } else {
                     break;
                 }
@@ -192,20 +159,15 @@ public record Merge(List<Part> parts, boolean isByField) {
                         ValueLines.join(base.subList(start, end)),
                         ValueLines.join(myLines),
                         ValueLines.join(theirLines),
-                        covered));
+                        isAmbiguous));
             }
             return end;
         }
 
-        private static Part conflict(String base, String mine, String theirs, List<Dispute> covered) {
-            if (covered.isEmpty()) {
-                return new Part.Conflict(base, mine, theirs);
-            }
-            Optional<String> both = covered.stream().allMatch(Dispute::isList)
-                    ? Insertions.ofBoth(base, mine, theirs)
-                    : Optional.empty();
-            return new Part.Conflict(
-                    base, mine, theirs, Optional.of(covered.getFirst().path()), both);
+        private static Part conflict(String base, String mine, String theirs, boolean isAmbiguous) {
+            // Appending to a last line without a line break changes that line too, and Both must not repeat it.
+            Optional<String> both = base.isEmpty() ? Optional.empty() : Insertions.ofBoth(base, mine, theirs);
+            return new Part.Conflict(base, mine, theirs, isAmbiguous ? Optional.of("") : Optional.empty(), both);
         }
 
         /**

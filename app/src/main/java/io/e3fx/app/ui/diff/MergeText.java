@@ -108,12 +108,7 @@ public record MergeText(String text, List<ConflictRange> ranges) {
     /** Resolves a conflict. {@code BY_HAND} accepts its current lines. */
     public MergeText resolve(int number, Resolution resolution) {
         ConflictRange place = ranges.get(number);
-        String lines = switch (resolution) {
-            case MINE -> place.conflict().mine();
-            case THEIRS -> place.conflict().theirs();
-            case BOTH -> place.conflict().both().orElseGet(() -> both(place.conflict()));
-            case BY_HAND -> text.substring(place.from(), place.to());
-        };
+        String lines = lines(place.conflict(), resolution, text.substring(place.from(), place.to()));
         if (resolution == Resolution.BY_HAND && place.resolution().equals(Optional.of(resolution))) {
             return this;
         }
@@ -143,6 +138,15 @@ public record MergeText(String text, List<ConflictRange> ranges) {
         return next;
     }
 
+    private static String lines(Merge.Part.Conflict conflict, Resolution resolution, String current) {
+        return switch (resolution) {
+            case MINE -> conflict.mine();
+            case THEIRS -> conflict.theirs();
+            case BOTH -> conflict.both().orElseGet(() -> both(conflict));
+            case BY_HAND -> current;
+        };
+    }
+
     private static String both(Merge.Part.Conflict conflict) {
         StringBuilder both = new StringBuilder(conflict.mine());
         endLine(both, conflict.theirs());
@@ -163,16 +167,11 @@ public record MergeText(String text, List<ConflictRange> ranges) {
     }
 
     /**
-     * Restores the saved text and conflict resolutions. If the saved merge had a different number of conflicts, its
-     * resolutions do not fit. The saved text is then applied as a manual edit, so that it is not lost.
+     * Restores the saved text and conflict resolutions. Another release may have found other conflicts. Its text then
+     * becomes one unresolved conflict, so that it is neither lost nor taken for a finished merge.
      */
     MergeText resumed(MergeProgress saved) {
-        // Releases merge arrays and YAML differently, so the same number of conflicts proves nothing.
-        boolean mayHaveArrays = saved.isByField()
-                ? text.contains("[")
-                : ranges.stream().anyMatch(place -> place.conflict().field().isPresent());
-        if (mayHaveArrays
-                && !saved.settledTexts().equals(MergeProgress.of(this, true).settledTexts())) {
+        if (!hasConflictsOf(saved)) {
             Merge.Part.Conflict whole = new Merge.Part.Conflict(
                     text,
                     resolveRemaining(Resolution.MINE).text(),
@@ -183,15 +182,34 @@ public record MergeText(String text, List<ConflictRange> ranges) {
                     saved.text(),
                     List.of(new ConflictRange(whole, 0, saved.text().length(), Optional.empty())));
         }
-        if (saved.ranges().size() != ranges.size()) {
-            return withEditedText(saved.text());
-        }
         List<ConflictRange> next = new ArrayList<>();
         for (int number = 0; number < ranges.size(); number++) {
             MergeProgress.ConflictRange place = saved.ranges().get(number);
             next.add(new ConflictRange(ranges.get(number).conflict(), place.from(), place.to(), place.resolution()));
         }
         return new MergeText(saved.text(), next);
+    }
+
+    private boolean hasConflictsOf(MergeProgress saved) {
+        if (saved.ranges().size() != ranges.size()) {
+            return false;
+        }
+        if (saved.isByField()) {
+            boolean mayHaveArrays = text.contains("[");
+            return !mayHaveArrays
+                    || saved.settledTexts().equals(MergeProgress.of(this, true).settledTexts());
+        }
+        for (int number = 0; number < ranges.size(); number++) {
+            Merge.Part.Conflict conflict = ranges.get(number).conflict();
+            MergeProgress.ConflictRange place = saved.ranges().get(number);
+            String actual = saved.text().substring(place.from(), place.to());
+            String expected =
+                    place.resolution().map(how -> lines(conflict, how, actual)).orElse(conflict.base());
+            if (!actual.strip().equals(expected.strip())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Applies a manual edit. Conflicts that the edit touches count as resolved by hand; later ones are shifted. */

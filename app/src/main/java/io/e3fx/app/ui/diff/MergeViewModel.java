@@ -70,6 +70,11 @@ public final class MergeViewModel implements AutoCloseable {
                 isByField ? stored.apply(ready.text().text()) : ready.text().text());
     }
 
+    /** Whether the values were merged as JSON, rather than by line. */
+    public boolean isByField() {
+        return isByField;
+    }
+
     private void begin(Merge merge, Optional<MergeProgress> saved) {
         isByField = merge.isByField();
         MergeText fresh = MergeText.of(merge);

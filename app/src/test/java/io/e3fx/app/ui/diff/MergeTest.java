@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.ui.diff.Merge.Part;
 import io.e3fx.app.ui.diff.ResolvedMerge.Choice;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,8 @@ class MergeTest {
     @Test
     void differentChangesToSameLineConflict() {
         ResolvedMerge merge = ResolvedMerge.of(BASE, "a\nb\nmine\nd\ne\n", "a\nb\ntheirs\nd\ne\nf\n");
-        assertThat(merge.conflicts()).isEqualTo(List.of(new Part.Conflict("c\n", "mine\n", "theirs\n")));
+        assertThat(merge.conflicts())
+                .isEqualTo(List.of(new Part.Conflict("c\n", "mine\n", "theirs\n", Optional.empty(), Optional.empty())));
         assertThat(merge.result(Choice.MINE)).isEqualTo("a\nb\nmine\nd\ne\nf\n");
         assertThat(merge.result(Choice.THEIRS)).isEqualTo("a\nb\ntheirs\nd\ne\nf\n");
         assertThat(merge.result(Choice.BOTH)).isEqualTo("a\nb\nmine\ntheirs\nd\ne\nf\n");
@@ -38,13 +40,15 @@ class MergeTest {
     @Test
     void removalConflictsWithChange() {
         ResolvedMerge merge = ResolvedMerge.of(BASE, "a\nd\ne\n", "a\nb\nC\nd\ne\n");
-        assertThat(merge.conflicts()).isEqualTo(List.of(new Part.Conflict("b\nc\n", "", "b\nC\n")));
+        assertThat(merge.conflicts())
+                .isEqualTo(List.of(new Part.Conflict("b\nc\n", "", "b\nC\n", Optional.empty(), Optional.empty())));
     }
 
     @Test
     void insertionsAtSamePositionConflict() {
         ResolvedMerge merge = ResolvedMerge.of("", "mine", "theirs");
-        assertThat(merge.conflicts()).isEqualTo(List.of(new Part.Conflict("", "mine", "theirs")));
+        assertThat(merge.conflicts())
+                .isEqualTo(List.of(new Part.Conflict("", "mine", "theirs", Optional.empty(), Optional.empty())));
         assertThat(merge.result(Choice.BOTH)).isEqualTo("mine\ntheirs");
     }
 

@@ -47,10 +47,10 @@ class MergeTextTest {
     }
 
     @Test
-    void resumingProgressOfAnotherMergeTreatsItsTextAsManualEdit() {
+    void resumingProgressOfAnotherMergeKeepsItsTextUnresolved() {
         MergeText back = two.resumed(MergeProgress.parse("all by hand\n", "0-3", false));
         assertThat(back.text()).isEqualTo("all by hand\n");
-        assertThat(back.unresolvedCount()).isZero();
+        assertThat(back.unresolvedCount()).isOne();
     }
 
     @Test

@@ -27,6 +27,9 @@ public record RunContext(KeyValues keys, BulkReads<?> bulk, InstantSource clock,
 
         default void recordRevision(long revision, TaskLabel.Activity activity) {}
 
+        /** Records a lease that a write has granted for its TTL. */
+        default void recordLease(long lease) {}
+
         /** Whether an undo or redo has put the expected version back, so that it differs only in its revision. */
         default boolean isRestored(Stored current, Stored expected) {
             return false;

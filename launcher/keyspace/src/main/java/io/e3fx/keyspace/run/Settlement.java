@@ -2,6 +2,7 @@ package io.e3fx.keyspace.run;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.Revisions;
+import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.run.LogRecord.Transaction;
 import io.e3fx.keyspace.run.RunSummary.Phase;
@@ -121,9 +122,11 @@ public record Settlement(RunContext context, RunLog log) {
                 directories.add(log.directories().get(~unit.index()));
             } else if (sent.pass() == Pass.APPLY
                     && unit.step().ttl().toSeconds().isPresent()) {
-                log.append(new LogRecord.Granted(
-                        unit.index(),
-                        sent.leases().getOrDefault(unit.writes().getFirst().key(), 0L)));
+                long lease = sent.leases().getOrDefault(unit.writes().getFirst().key(), 0L);
+                log.append(new LogRecord.Granted(unit.index(), lease));
+                if (!(unit.step().ttl() instanceof Ttl.Unchanged)) {
+                    context.ownRevisions().recordLease(lease);
+                }
             }
         }
         List<Integer> missing = new DirectoryChecks(context, log).missingBefore(revision, directories);

@@ -10,6 +10,7 @@ import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Revisions.Changes;
+import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.kv.WriteOutcome;
@@ -157,6 +158,11 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
      */
     public long entryNumber() {
         return target.orElseThrow().number();
+    }
+
+    /** Whether one of the latest writes has granted this lease for its TTL. */
+    public boolean hasGranted(long lease) {
+        return ownWrites.hasGranted(lease);
     }
 
     /** Whether the journal has this entry, and at least part of it can be undone. */
@@ -366,6 +372,9 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
                         event.node().modRevision(), entry.label().activity());
             } else {
                 ownWrites.record(event, entry.label().activity());
+            }
+            if (write.ttl() instanceof Ttl.Seconds) {
+                ownWrites.recordLease(event.node().lease());
             }
             if (write instanceof Write.SetTtl
                     || HiddenKeys.isUnwatched(keys, event.node().key())) {

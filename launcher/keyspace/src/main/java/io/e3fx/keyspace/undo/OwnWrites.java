@@ -7,8 +7,10 @@ import io.e3fx.keyspace.run.RunContext;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.v2.DirectoryWrites;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 
 /**
  * Tracks the latest writes of this app by revision, so that they are not attributed to other clients. Includes undo and
@@ -25,6 +27,7 @@ public final class OwnWrites implements RunContext.OwnRevisions {
 
     private final int maxEntries;
     private final Map<Long, Written> newest = new LinkedHashMap<>();
+    private final SequencedSet<Long> leases = new LinkedHashSet<>();
 
     public OwnWrites() {
         this(MAX_ENTRIES);
@@ -43,6 +46,18 @@ public final class OwnWrites implements RunContext.OwnRevisions {
     @Override
     public void recordRevision(long revision, TaskLabel.Activity activity) {
         record(revision, new Written(Key.EMPTY, activity));
+    }
+
+    @Override
+    public synchronized void recordLease(long lease) {
+        leases.add(lease);
+        if (leases.size() > maxEntries) {
+            leases.removeFirst();
+        }
+    }
+
+    synchronized boolean hasGranted(long lease) {
+        return leases.contains(lease);
     }
 
     private synchronized void record(long index, Written written) {

@@ -8,6 +8,8 @@ import static io.e3fx.app.page.Needs.Condition.EXPIRABLE;
 import static io.e3fx.app.page.Needs.Condition.IN_ORDER_KEYS;
 import static io.e3fx.app.page.Needs.Condition.KEYS_SHOWN;
 import static io.e3fx.app.page.Needs.Condition.LIVE;
+import static io.e3fx.app.page.Needs.Condition.LOADED_EDITOR;
+import static io.e3fx.app.page.Needs.Condition.LOADED_KEY;
 import static io.e3fx.app.page.Needs.Condition.LOCAL_OR_EMPTY;
 import static io.e3fx.app.page.Needs.Condition.NO_DRAFT;
 import static io.e3fx.app.page.Needs.Condition.OTHER_CLUSTER;
@@ -109,10 +111,10 @@ public record AppCommand(
     public static final AppCommand PASTE = new AppCommand("paste", "Shortcut+V", Place.WINDOW, Needs.NOTHING);
     public static final AppCommand COPY_PATH =
             new AppCommand("copyPath", Icon.COPY, Place.PAGE, Needs.of(KEYS_SHOWN, SELECTED_PATH));
-    public static final AppCommand COPY_VALUE =
-            new AppCommand("copyValue", "Shortcut+Shift+C", Place.PAGE, Needs.of(KEYS_SHOWN, SELECTED_VALUE));
+    public static final AppCommand COPY_VALUE = new AppCommand(
+            "copyValue", "Shortcut+Shift+C", Place.PAGE, Needs.of(KEYS_SHOWN, SELECTED_VALUE, LOADED_KEY));
     public static final AppCommand SAVE_VALUE =
-            new AppCommand("saveValue", Place.PAGE, Needs.of(KEYS_SHOWN, SELECTED_VALUE));
+            new AppCommand("saveValue", Place.PAGE, Needs.of(KEYS_SHOWN, SELECTED_VALUE, LOADED_KEY));
     public static final AppCommand COPY_CURL = new AppCommand(
             "copyCurl", "Shortcut+Alt+C", Place.PAGE, Needs.of(LIVE, CURRENT_REVISION, KEYS_SHOWN, SELECTED_PATH));
     public static final AppCommand COPY_ETCDCTL =
@@ -122,18 +124,19 @@ public record AppCommand(
     public static final AppCommand GO_TO =
             new AppCommand("goTo", Icon.SEARCH, "Shortcut+L", Place.PAGE, Needs.NO_DIALOG);
     public static final AppCommand FIND =
-            new AppCommand("find", Icon.SEARCH, "Shortcut+F", Place.PAGE, Needs.NO_DIALOG);
+            new AppCommand("find", Icon.SEARCH, "Shortcut+F", Place.PAGE, Needs.of(LOADED_EDITOR));
     public static final AppCommand REPLACE =
-            new AppCommand("replace", "Shortcut+H", Place.PAGE, Needs.of(Need.DRAFT, Target.SELECTION));
-    public static final AppCommand FIND_NEXT = new AppCommand("findNext", "F3", Place.PAGE, Needs.NO_DIALOG);
+            new AppCommand("replace", "Shortcut+H", Place.PAGE, Needs.of(Need.DRAFT, Target.SELECTION, LOADED_EDITOR));
+    public static final AppCommand FIND_NEXT = new AppCommand("findNext", "F3", Place.PAGE, Needs.of(LOADED_KEY));
     public static final AppCommand FIND_PREVIOUS =
-            new AppCommand("findPrevious", "Shift+F3", Place.PAGE, Needs.NO_DIALOG);
-    public static final AppCommand GO_TO_LINE = new AppCommand("goToLine", "Shortcut+G", Place.PAGE, Needs.NO_DIALOG);
+            new AppCommand("findPrevious", "Shift+F3", Place.PAGE, Needs.of(LOADED_KEY));
+    public static final AppCommand GO_TO_LINE =
+            new AppCommand("goToLine", "Shortcut+G", Place.PAGE, Needs.of(LOADED_EDITOR));
     public static final AppCommand WRAP =
             new AppCommand("wrap", Icon.WRAP, "Alt+Z", Place.PAGE, Needs.NO_DIALOG).asToggle();
     public static final AppCommand FORMAT =
-            new AppCommand("prettyPrint", Icon.PRETTY_PRINT, "Shift+Alt+F", Place.PAGE, Needs.NO_DIALOG);
-    public static final AppCommand MINIFY = new AppCommand("minify", Icon.MINIFY, Place.PAGE, Needs.NO_DIALOG);
+            new AppCommand("prettyPrint", Icon.PRETTY_PRINT, "Shift+Alt+F", Place.PAGE, Needs.of(LOADED_KEY));
+    public static final AppCommand MINIFY = new AppCommand("minify", Icon.MINIFY, Place.PAGE, Needs.of(LOADED_KEY));
     public static final AppCommand FIT_COLUMNS = new AppCommand("fitColumns", Place.PAGE, Needs.NO_DIALOG);
     public static final AppCommand RESET_COLUMNS = new AppCommand("resetColumns", Place.PAGE, Needs.NO_DIALOG);
     public static final AppCommand REFRESH = new AppCommand("refresh", Icon.REFRESH, "F5", Place.PAGE, Needs.NO_DIALOG);
@@ -149,7 +152,8 @@ public record AppCommand(
     public static final AppCommand CLUSTER_PAGE =
             new AppCommand("clusterPage", Icon.CLUSTER, "Shortcut+2", Place.RAIL, Needs.of(LIVE));
     public static final AppCommand FOCUS_TREE = new AppCommand("focusTree", "Alt+1", Place.PAGE, Needs.NO_DIALOG);
-    public static final AppCommand FOCUS_EDITOR = new AppCommand("focusEditor", "Alt+2", Place.PAGE, Needs.NO_DIALOG);
+    public static final AppCommand FOCUS_EDITOR =
+            new AppCommand("focusEditor", "Alt+2", Place.PAGE, Needs.of(LOADED_EDITOR));
     public static final AppCommand FOCUS_MEMBERS = new AppCommand("focusMembers", "Alt+3", Place.PAGE, Needs.of(LIVE));
     public static final AppCommand FOCUS_TOOLS = new AppCommand("focusTools", "Alt+4", Place.PAGE, Needs.NO_DIALOG);
     public static final AppCommand FOCUS_BANNER = new AppCommand("focusBanner", "Alt+5", Place.PAGE, Needs.NO_DIALOG);
@@ -166,7 +170,11 @@ public record AppCommand(
     public static final AppCommand LOAD_SAMPLES =
             new AppCommand("loadSamples", Icon.BOOK, Place.PAGE, Needs.of(Need.PUT, Target.ANYWHERE, LOCAL_OR_EMPTY));
     public static final AppCommand EDIT = new AppCommand(
-            "edit", Icon.EDIT, "F2", Place.PAGE, Needs.of(Need.DRAFT, Target.SELECTION, KEYS_SHOWN, SELECTED_VALUE));
+            "edit",
+            Icon.EDIT,
+            "F2",
+            Place.PAGE,
+            Needs.of(Need.DRAFT, Target.SELECTION, KEYS_SHOWN, SELECTED_VALUE, LOADED_EDITOR));
     public static final AppCommand SAVE = new AppCommand(
             "save", Icon.SAVE, "Shortcut+S", Place.PAGE, Needs.of(Need.PUT, Target.ANYWHERE, CHANGED_DRAFT));
     public static final AppCommand REVERT =
@@ -192,8 +200,8 @@ public record AppCommand(
             Needs.of(Need.PUT, Target.ANYWHERE, KEYS_SHOWN, SELECTED_KEYS));
     public static final AppCommand TTL = new AppCommand(
             "ttl", Icon.CLOCK, Place.PAGE, Needs.of(Need.PUT, Target.SELECTION, KEYS_SHOWN, SELECTED_KEYS, EXPIRABLE));
-    public static final AppCommand WRITE =
-            new AppCommand("write", Icon.TERMINAL, Place.PAGE, Needs.of(Need.DELETE, Target.ANYWHERE, KEYS_SHOWN));
+    public static final AppCommand WRITE = new AppCommand(
+            "write", Icon.TERMINAL, Place.PAGE, Needs.of(Need.DELETE, Target.ANYWHERE, KEYS_SHOWN, LOADED_KEY));
     public static final AppCommand HISTORY =
             new AppCommand("history", Icon.HISTORY, Place.PAGE, Needs.of(Need.READ, KEYS_SHOWN));
     public static final AppCommand DELETED = new AppCommand("deleted", Place.PAGE, Needs.of(Need.READ));

@@ -22,6 +22,8 @@ import javafx.scene.Node;
  */
 public final class CommandTable {
 
+    private record Deferral(ObservableValue<Boolean> applies, Consumer<Runnable> queue) {}
+
     private static final class Entry {
         final BooleanProperty offered = new SimpleBooleanProperty();
         final BooleanProperty allowed = new SimpleBooleanProperty();
@@ -32,6 +34,13 @@ public final class CommandTable {
         final List<ObservableValue<Optional<String>>> denials = new ArrayList<>();
         final ObjectProperty<Optional<String>> denial = new SimpleObjectProperty<>(Optional.empty());
         Optional<Runnable> action = Optional.empty();
+        Optional<Deferral> deferral = Optional.empty();
+
+        boolean isDeferred() {
+            return allowed.get()
+                    && deferral.isPresent()
+                    && deferral.get().applies().getValue();
+        }
 
         <T> void add(List<ObservableValue<T>> rules, ObservableValue<T> rule) {
             rules.add(rule);
@@ -44,7 +53,8 @@ public final class CommandTable {
                     .findFirst());
             offered.set(action.isPresent() && offerConditions.stream().allMatch(ObservableValue::getValue));
             allowed.set(offered.get() && denial.get().isEmpty());
-            enabled.set(allowed.get() && conditions.stream().allMatch(ObservableValue::getValue));
+            boolean isReady = allowed.get() && conditions.stream().allMatch(ObservableValue::getValue);
+            enabled.set(isReady || isDeferred());
         }
     }
 
@@ -83,7 +93,9 @@ public final class CommandTable {
     /** Runs the command if it is enabled. Returns false if this table does not offer the command. */
     public boolean run(AppCommand command) {
         Entry entry = entry(command);
-        if (entry.enabled.get()) {
+        if (entry.isDeferred()) {
+            entry.deferral.orElseThrow().queue().accept(() -> run(command));
+        } else if (entry.enabled.get()) {
             beforeRun.accept(command);
             entry.action.orElseThrow().run();
         } else if (entry.offered.get()) {
@@ -107,6 +119,16 @@ public final class CommandTable {
     public CommandTable enableWhen(AppCommand command, ObservableValue<Boolean> condition) {
         entry(command).add(entry(command).conditions, condition);
         return this;
+    }
+
+    /**
+     * While the condition holds, the command is enabled unless it is denied, and running it only passes it to the queue.
+     * All its rules are checked when the queue runs it.
+     */
+    public void deferWhen(AppCommand command, ObservableValue<Boolean> condition, Consumer<Runnable> queue) {
+        Entry entry = entry(command);
+        entry.deferral = Optional.of(new Deferral(condition, queue));
+        condition.subscribe(_ -> entry.update());
     }
 
     /** Disables the command while {@code reason} is present. Pressing the command's shortcut shows the reason. */

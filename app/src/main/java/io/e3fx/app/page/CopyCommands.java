@@ -21,7 +21,7 @@ import javafx.beans.value.ObservableValue;
 public record CopyCommands(Page page) {
 
     private static final Needs FOR_SHOWN_NODE =
-            Needs.of(Condition.LIVE, Condition.CURRENT_REVISION, Condition.KEYS_SHOWN);
+            Needs.of(Condition.LIVE, Condition.CURRENT_REVISION, Condition.KEYS_SHOWN, Condition.LOADED_KEY);
 
     /** The three "Copy as" commands for one program, such as curl: one each for a read, a write and a watch. */
     private record Lines(Program program, AppCommand read) {

@@ -32,6 +32,10 @@ public record Needs(
         /** Something other than the root is selected. */
         SELECTED_KEYS,
         SELECTED_VALUE,
+        /** The selected key is not loading. The command waits for this instead of being disabled. */
+        LOADED_KEY,
+        /** Like {@link #LOADED_KEY}, for a command after which the user types in the editor. */
+        LOADED_EDITOR,
         /** A selected key can have a TTL. */
         EXPIRABLE,
         OTHER_KEY_TAB,

@@ -1,5 +1,6 @@
 package io.e3fx.app.page;
 
+import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.ui.Controls;
@@ -10,7 +11,9 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 
@@ -43,20 +46,28 @@ public record Page(
         return safeguard.availability();
     }
 
-    /** Passes the selected key or directory to the action, after reading it if the editor does not show it. */
+    /** Passes the stored version of the selected key or directory to the action, after reading it if the editor does not show it. */
     public void withSelectedNode(Consumer<KeyNode> action) {
-        if (!cluster.keys().selection().isInTable()) {
-            cluster.editor().stateProperty().get().shown().ifPresent(action);
-            return;
-        }
+        cluster.keys()
+                .selectedProperty()
+                .get()
+                .ifPresent(path -> findSelected(
+                        path,
+                        found -> found.ifPresentOrElse(action, () -> host.warn(text("editor.gone.UNKNOWN", path)))));
+    }
+
+    private void findSelected(TreePath path, Consumer<Optional<KeyNode>> done) {
         KeyAccess keys = cluster.source().keys();
-        cluster.keys().selectedProperty().get().ifPresent(path -> {
-            var _ = context.background()
-                    .request(
-                            () -> keys.findInTree(path),
-                            found -> found.ifPresent(action),
-                            failure -> host.warn(describe(failure)));
-        });
+        EditState state = cluster.editor().stateProperty().get();
+        Consumer<EtcdException> failed = failure -> host.warn(describe(failure));
+        if (cluster.keys().selection().isInTable()) {
+            var _ = context.background().request(() -> keys.findInTree(path), done, failed);
+        } else if (state.typed().isPresent() && cluster.statusProperty().get().isConnected()) {
+            // The editor may not know the stored value under a draft that was just restored, or is being saved.
+            var _ = context.background().request(() -> keys.getAt(path), done, failed);
+        } else {
+            done.accept(state.latest());
+        }
     }
 
     public Controls controls(String feature) {

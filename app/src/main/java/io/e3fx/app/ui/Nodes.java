@@ -307,6 +307,20 @@ public final class Nodes {
                 .orElse(false);
     }
 
+    /** Unlike {@code isFocusWithin}, this also holds while a terminal or a dialog is the active window. */
+    public static boolean ownsFocus(Node parent) {
+        Node node = parent.getScene() == null ? null : parent.getScene().getFocusOwner();
+        while (node != null && !node.equals(parent)) {
+            node = node.getParent();
+        }
+        return node != null;
+    }
+
+    /** Like {@link #ownsFocus}, but only for the node itself. */
+    public static boolean isFocusOwner(Node node) {
+        return node.getScene() != null && node.equals(node.getScene().getFocusOwner());
+    }
+
     private static ObservableValue<Boolean> visibleInScene(Node node) {
         ObservableValue<Boolean> above =
                 node.parentProperty().flatMap(Nodes::visibleInScene).orElse(true);

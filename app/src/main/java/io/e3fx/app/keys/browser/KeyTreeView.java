@@ -58,8 +58,9 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         list = new LinesPane(() -> new KeyCell(model, texts, clock, flags, this::focus, this::activate));
         list.setId("key-tree");
         list.setAccessibleText(texts.get("tree.accessible"));
-        list.addEventFilter(
-                KeyEvent.KEY_PRESSED, new TreeKeyBindings(model, list::visibleLineCount, this::activate)::pressed);
+        TreeKeyBindings bindings = new TreeKeyBindings(model, list::visibleLineCount, this::activate);
+        list.addEventFilter(KeyEvent.KEY_PRESSED, bindings::pressed);
+        subscriptions.add(model.linesProperty().subscribe((before, _) -> bindings.linesReplaced(before)));
         setCenter(list);
         subscriptions.add(model.linesProperty().subscribe(list::show));
         subscriptions.add(model.selectionProperty()

@@ -6,6 +6,7 @@ import io.e3fx.app.keys.tree.TreeLine;
 import io.e3fx.app.keys.tree.TreeLines;
 import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
 import io.e3fx.client.tree.TreePath;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import javafx.scene.input.KeyEvent;
@@ -17,13 +18,25 @@ final class TreeKeyBindings {
     private final IntSupplier visibleLines;
     private final Consumer<TreeLine> activate;
 
-    /** The last known index of the line under the cursor. It is used if that line disappears from the tree. */
+    /** The last known index of the line under the cursor. It is used while the cursor has no line. */
     private int lastIndex;
+
+    /** Whether that line was a directory, because directories sort before keys. */
+    private boolean wasDirectory;
 
     TreeKeyBindings(KeyTreeViewModel model, IntSupplier visibleLines, Consumer<TreeLine> activate) {
         this.model = model;
         this.visibleLines = visibleLines;
         this.activate = activate;
+    }
+
+    /** Remembers the line under the cursor, which the next lines may lack. */
+    void linesReplaced(TreeLines before) {
+        int found =
+                model.selectionProperty().get().cursor().map(before::indexOf).orElse(-1);
+        if (found >= 0) {
+            wasDirectory = before.get(found).state() != TreeLine.State.LEAF;
+        }
     }
 
     /** Handles and consumes the key press if it is bound to an action. */
@@ -51,8 +64,8 @@ final class TreeKeyBindings {
     private boolean pressedWithoutShortcut(KeyEvent press) {
         int index = index();
         return switch (press.getCode()) {
-            case UP -> moveCursor(index - 1, press);
-            case DOWN -> moveCursor(index + 1, press);
+            case UP -> moveCursor(gap().orElse(index) - 1, press);
+            case DOWN -> moveCursor(gap().orElse(index + 1), press);
             case PAGE_UP -> moveCursor(index - visibleLines.getAsInt(), press);
             case PAGE_DOWN -> moveCursor(index + visibleLines.getAsInt(), press);
             case HOME -> moveCursor(0, press);
@@ -106,8 +119,18 @@ final class TreeKeyBindings {
     private int index() {
         TreeLines lines = model.linesProperty().get();
         int found = model.selectionProperty().get().cursor().map(lines::indexOf).orElse(-1);
-        lastIndex = found >= 0 ? found : Math.clamp(lastIndex, 0, lines.size() - 1);
+        lastIndex = found >= 0 ? found : Math.clamp(gap().orElse(lastIndex), 0, lines.size() - 1);
         return lastIndex;
+    }
+
+    /** If the cursor's key or directory has been deleted, returns the index of the line that followed it. */
+    private OptionalInt gap() {
+        return model.selectionProperty()
+                .get()
+                .cursor()
+                .filter(cursor -> !cursor.isPlaceholder())
+                .map(cursor -> model.linesProperty().get().gapOf(cursor.key(), wasDirectory))
+                .orElse(OptionalInt.empty());
     }
 
     private TreeLine line(int index) {

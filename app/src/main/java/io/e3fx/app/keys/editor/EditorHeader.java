@@ -74,7 +74,10 @@ final class EditorHeader extends HBox {
         });
         delete = Nodes.iconButton(Icon.DELETE, texts.get("editor.delete"), this::delete, Styles.DANGER);
         new Controls(texts, "editor").named("compare", compare).setGraphic(Icon.HISTORY.view());
-        compare.setOnAction(_ -> pages.toggleDraftChange());
+        compare.setOnAction(_ -> {
+            pages.toggleDraftChange();
+            focusValue.run();
+        });
         edit.setId("edit");
         save.setId("save");
         save.disableProperty()

@@ -94,6 +94,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         loading = new LoadingDelay(values.background().scheduler(), this::show);
         subscriptions.add(loading::stop);
         value.deferLayout();
+        value.finder().setEditRelease(this::endUnchangedEdit);
         model.setTypingFinisher(value::finishTyping);
         subscriptions.add(() -> model.setTypingFinisher(() -> {}));
         subscriptions.add(value.provisionalProperty().subscribe(footer::holdSize));
@@ -164,8 +165,12 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                 && model.stateProperty().get().shown().isPresent();
     }
 
-    /** Focuses the visible content: the value, the diff or the merge editor. */
+    /** Focuses the visible content: the value, the diff or the merge editor. A loading value gets the focus when it arrives. */
     public void focus() {
+        if (model.stateProperty().get() instanceof EditState.Loading) {
+            requestFocus();
+            return;
+        }
         switch (pages.pageProperty().get()) {
             case Page.Value _ -> value.focus();
             case Page.DraftChange _, Page.TheirChange _ -> comparison.focus();
@@ -235,6 +240,14 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         value.focus();
     }
 
+    private void endUnchangedEdit() {
+        model.finishTyping();
+        boolean isUnchanged = model.stateProperty().get() instanceof EditState.Editing editing && !editing.isChanged();
+        if (isUnchanged && !value.invalidInputProperty().get()) {
+            model.revert();
+        }
+    }
+
     private void undoDiscard(KeyEvent press) {
         boolean isUndo = !(press.getTarget() instanceof TextInputControl)
                 && TextAction.of(press).equals(Optional.of(TextAction.UNDO));
@@ -287,7 +300,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         header.show(state, page);
         banner.show(state, page);
         Optional<KeyNode> node = state.shown();
-        if (node.isEmpty() && value.isFocusWithin()) {
+        if (node.isEmpty() && Nodes.ownsFocus(value)) {
             // Hold the focus until a value returns, or the user's keys would go to whichever control is next.
             requestFocus();
         }
@@ -314,7 +327,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         value.show(base.path(), text, base.value().equals(Optional.of(text)) ? base.modRevision() : 0);
         footer.show(state, base, text);
         Nodes.show(footer, page instanceof Page.Value);
-        boolean leavesMerge = merge.isFocusWithin() && !(page instanceof Page.Merging);
+        Node before = content.shownProperty().get();
+        boolean hadFocus = Nodes.ownsFocus(before);
         content.show(
                 switch (page) {
                     case Page.Value _ -> value;
@@ -322,7 +336,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                     case Page.TheirChange _ -> comparedWithTheirs(state, base, text);
                     case Page.Merging merging -> merged(merging);
                 });
-        if (isFocused() || leavesMerge) {
+        if (Nodes.isFocusOwner(this) || (hadFocus && !content.shows(before))) {
             focus();
         }
     }

@@ -58,9 +58,7 @@ public final class EditorViewModel {
     private Charset charset = StandardCharsets.UTF_8;
     private Predicate<TreePath> hasDraftInOtherPage = _ -> false;
     private Listener listener = new Listener() {};
-
-    /** The key that the user has asked to edit before it was read. */
-    private Optional<TreePath> editsOnceRead = Optional.empty();
+    private Runnable onLoaded = () -> {};
 
     /** The draft that was discarded last, until it is restored or the user edits its key again. */
     private Optional<Draft> discarded = Optional.empty();
@@ -115,6 +113,11 @@ public final class EditorViewModel {
 
     public void setListener(Listener listener) {
         this.listener = listener;
+    }
+
+    /** Sets what runs when the selected key has loaded or failed to load, after all observers of the state. */
+    public void setOnLoaded(Runnable action) {
+        onLoaded = action;
     }
 
     Listener listener() {
@@ -231,7 +234,6 @@ public final class EditorViewModel {
     }
 
     private void show(Optional<TreePath> key) {
-        editsOnceRead = Optional.empty();
         EditedKey next = new EditedKey(EditState.initial().next(new Input.Selected(key)));
         if (key.isPresent() && !isPast()) {
             keys.putIfAbsent(key.get(), next);
@@ -285,10 +287,6 @@ public final class EditorViewModel {
     /** Starts editing the displayed key, unless another page has a draft of it or the draft limit has been reached. */
     public void edit() {
         if (isPast()) {
-            return;
-        }
-        if (state.get() instanceof EditState.Loading(TreePath key)) {
-            editsOnceRead = Optional.of(key);
             return;
         }
         if (hasDraftInOtherPage()) {
@@ -585,6 +583,7 @@ public final class EditorViewModel {
     }
 
     private void handleShown(Input input) {
+        boolean wasLoading = state.get() instanceof EditState.Loading;
         setShown(edited -> edited.next(input));
         if (state.get() instanceof EditState.Viewing(KeyRow node, var _)) {
             // If the key became a directory while it was being edited, show that directory now.
@@ -592,10 +591,8 @@ public final class EditorViewModel {
                     .apply(node.path())
                     .ifPresent(directory -> setShown(edited -> edited.withState(new EditState.Viewing(directory))));
         }
-        if (state.get() instanceof EditState.Viewing
-                && editsOnceRead.equals(state.get().path())) {
-            editsOnceRead = Optional.empty();
-            edit();
+        if (wasLoading && !(state.get() instanceof EditState.Loading)) {
+            onLoaded.run();
         }
     }
 }

@@ -64,8 +64,6 @@ public final class SearchTool {
     private final char separator;
     /** Whether the user has pressed Enter, and the search has not yet found a result to open. */
     private boolean isOpenPending;
-    /** Whether the editor should take the focus once the opened result has loaded. */
-    private boolean isFocusPending;
 
     /** Creates the controls and registers their commands. */
     public SearchTool(Page page, CommandTable commands, OperationCommands operations, MarkedKeys bookmarks) {
@@ -107,12 +105,6 @@ public final class SearchTool {
         }));
         page.scope().add(model::close);
         page.scope().onChange(this::noteShownDirectory, cluster.editor().stateProperty(), keys.selectionProperty());
-        page.scope().watch(cluster.editor().stateProperty(), state -> {
-            isFocusPending &= state.shown().isPresent();
-            if (isFocusPending) {
-                page.context().background().mailbox().post(this::focusIfPending);
-            }
-        });
         commands.on(OPEN, () -> form.prompt(keys.top()))
                 .on(AppCommand.GO_TO, this::goTo)
                 .on(BELOW, () -> form.prompt(cluster.selectedDirectory()))
@@ -299,7 +291,6 @@ public final class SearchTool {
             view.select(hit);
         }
         commands.run(AppCommand.OPEN_IN_TAB);
-        isFocusPending = page.cluster().editor().stateProperty().get().shown().isEmpty();
     }
 
     /**
@@ -315,13 +306,6 @@ public final class SearchTool {
                 .filter(node ->
                         node instanceof DirectoryNode && keys.selection().isFoundKey(node.path()))
                 .ifPresent(node -> page.context().background().mailbox().post(() -> model.noteDirectory(node.path())));
-    }
-
-    private void focusIfPending() {
-        if (isFocusPending && list().isFocused()) {
-            commands.run(AppCommand.FOCUS_EDITOR);
-        }
-        isFocusPending = false;
     }
 
     private void escape(KeyEvent press) {

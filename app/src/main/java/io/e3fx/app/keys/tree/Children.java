@@ -75,6 +75,12 @@ public final class Children implements EntryList {
         return among < 0 ? -1 : directories.size() + among;
     }
 
+    /** Returns the number of entries that are displayed before a key or directory, which need not exist. */
+    int countBefore(TreePath path, boolean isDirectory) {
+        int found = (isDirectory ? directories : keys).indexOf(path);
+        return (isDirectory ? 0 : directories.size()) + (found < 0 ? -found - 1 : found);
+    }
+
     /** Returns how many characters the entry's name shares with the start of the most similar name beside it. */
     public int sharedPrefix(TreeEntry entry) {
         return sharedPrefix(indexOf(entry.key()), size(), index -> get(index).name());

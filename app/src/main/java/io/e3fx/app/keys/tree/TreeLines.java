@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 
 /**
@@ -161,6 +162,36 @@ public final class TreeLines {
         }
         int child = section.contents().children().indexOf(path);
         return child < 0 ? -1 : index + offset(section, child);
+    }
+
+    /**
+     * Returns the index that the line of a missing key or directory would have, which is that of the line after it.
+     * Absent if the path has a line, or is inside a collapsed directory.
+     */
+    public OptionalInt gapOf(TreePath path, boolean isDirectory) {
+        if (root.isEmpty() || !path.isAtOrBelow(top) || indexOf(LineId.of(path)) >= 0) {
+            return OptionalInt.empty();
+        }
+        Section section = root.get();
+        int index = 1;
+        for (TreePath above : path.ancestors()) {
+            if (top.isAtOrBelow(above)) {
+                continue;
+            }
+            Children children = section.contents().children();
+            int child = children.countBefore(above, /* isDirectory= */ true);
+            if (children.find(above).filter(TreeEntry::isDirectory).isEmpty()) {
+                return OptionalInt.of(index + offset(section, child));
+            }
+            int opened = find(section, child);
+            if (opened < 0) {
+                return OptionalInt.empty();
+            }
+            index += section.opened().get(opened).start();
+            section = section.opened().get(opened).section();
+        }
+        return OptionalInt.of(
+                index + offset(section, section.contents().children().countBefore(path, isDirectory)));
     }
 
     private static Spot spotInSection(Section section, int remaining, int before) {

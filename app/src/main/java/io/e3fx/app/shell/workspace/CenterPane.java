@@ -134,9 +134,12 @@ final class CenterPane extends BorderPane implements AutoCloseable {
     }
 
     /** Starts editing the selected key. */
-    void edit() {
-        if (cluster.keys().selection().isInTable()) {
+    void edit(CommandTable table) {
+        if (cluster.isKeyRowSelected()) {
             cluster.keys().selectedProperty().get().ifPresent(cluster.keys()::reveal);
+            // The command now waits for the key to load.
+            table.run(AppCommand.EDIT);
+            return;
         }
         cluster.editor().edit();
         editor.focus();
@@ -209,7 +212,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
 
     private void show(EditState state) {
         boolean wasEmpty = showsEmptyKeyspace();
-        boolean hadFocus = ownsFocus();
+        boolean hadFocus = Nodes.ownsFocus(content);
         if (hasNothingToShow(state)) {
             showEmptyKeyspace();
             hasDetails.set(state.shown().filter(KeyNode::expires).isPresent());
@@ -219,15 +222,6 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         if (wasEmpty != showsEmptyKeyspace()) {
             onEmptyChanged.accept(hadFocus);
         }
-    }
-
-    /** Unlike {@code isFocusWithin}, this also holds while a terminal or a dialog is the active window. */
-    private boolean ownsFocus() {
-        Node node = getScene() == null ? null : getScene().getFocusOwner();
-        while (node != null && !node.equals(content)) {
-            node = node.getParent();
-        }
-        return node != null;
     }
 
     private void showEmptyKeyspace() {

@@ -34,6 +34,7 @@ final class CommandRules {
     private final WritePermissions permissions;
     private final ObservableValue<Integer> liveTabs;
     private final ObservableValue<Boolean> showsKeys;
+    private final TypeAhead typeAhead;
     private final boolean isLive;
 
     /** Each condition is computed once for all commands that need it. */
@@ -45,8 +46,10 @@ final class CommandRules {
             CommandTable commands,
             WritePermissions permissions,
             ObservableValue<Integer> liveTabs,
-            ObservableValue<Boolean> showsKeys) {
+            ObservableValue<Boolean> showsKeys,
+            TypeAhead typeAhead) {
         this.page = page;
+        this.typeAhead = typeAhead;
         this.cluster = cluster;
         this.commands = commands;
         this.permissions = permissions;
@@ -105,6 +108,8 @@ final class CommandRules {
                 enableWhen(computed(
                         this::hasSelectedKeys, selection, keys.selectedProperty(), state, keys.treeProperty()));
             case SELECTED_VALUE -> enableWhen(computed(() -> hasValue(state.getValue()), state, selection));
+            case LOADED_KEY -> deferWhileLoading(typeAhead::hold);
+            case LOADED_EDITOR -> deferWhileLoading(typeAhead::holdInEditor);
             case EXPIRABLE -> enableWhen(computed(this::canExpire, state, selection, keys.treeProperty()));
             case OTHER_KEY_TAB ->
                 enableWhen(cluster.tabs()
@@ -133,6 +138,18 @@ final class CommandRules {
 
     private Consumer<AppCommand> denyWhen(ObservableValue<Optional<String>> reason) {
         return command -> commands.denyWhen(command, reason);
+    }
+
+    private Consumer<AppCommand> deferWhileLoading(Consumer<Runnable> queue) {
+        ObservableValue<Boolean> condition =
+                computed(this::showsLoadingKey, cluster.editor().stateProperty(), showsKeys);
+        return command -> commands.deferWhen(command, condition, queue);
+    }
+
+    private boolean showsLoadingKey() {
+        return showsKeys.getValue()
+                && cluster.editor().stateProperty().get() instanceof EditState.Loading loading
+                && !cluster.isDirectory(loading.key());
     }
 
     private Optional<String> missingDestination() {

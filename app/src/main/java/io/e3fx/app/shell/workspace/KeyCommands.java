@@ -33,6 +33,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     private final OperationCommands operations;
     private final Optional<HistoryCommands> history;
     private final WritePermissions permissions;
+    private final Runnable focusValue;
 
     /**
      * Creates the commands for a page.
@@ -44,7 +45,9 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
             OperationCommands operations,
             JournaledKeys access,
             SearchTool search,
-            WritePermissions permissions) {
+            WritePermissions permissions,
+            Runnable focusValue) {
+        this.focusValue = focusValue;
         this.permissions = permissions;
         this.search = search;
         this.page = page;
@@ -175,9 +178,16 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
                         path -> {
                             page.host().toast(page.text("new.done", path.toString()));
                             if (place.equals(cluster.keys().selection().place())) {
-                                open(path);
+                                openCreated(kind, path);
                             }
                         })
                 .show();
+    }
+
+    private void openCreated(NewNodeDialog.Kind kind, TreePath path) {
+        open(path);
+        if (kind != NewNodeDialog.Kind.DIRECTORY) {
+            focusValue.run();
+        }
     }
 }

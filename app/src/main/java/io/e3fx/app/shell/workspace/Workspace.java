@@ -116,7 +116,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         production = new ProductionMark(page, members().clusterProperty(), settingsStore);
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
         search = new SearchTool(page, commands, operations, cluster.bookmarks());
-        KeyCommands keyCommands = new KeyCommands(page, operations, cluster.access(), search, permissions);
+        KeyCommands keyCommands =
+                new KeyCommands(page, operations, cluster.access(), search, permissions, this::focusValue);
         // Reading a member's local data needs no quorum, but the login and the role lookup do. So report NO_QUORUM as a
         // login problem.
         memberData = new MemberDataViewModel(
@@ -204,14 +205,16 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         treePane.showMarks(
                 cluster.bookmarks().pathsProperty(), cluster.watched().pathsProperty());
         tabs.register(commands, panes.drawer(), center::focusValue);
-        register(host);
+        TypeAhead typeAhead = new TypeAhead(page, center.editor());
+        register(host, typeAhead);
         CommandRules rules = new CommandRules(
                 page,
                 cluster,
                 commands,
                 permissions,
                 host.liveTabCountProperty(),
-                panes.drawer().parentProperty().isNotNull());
+                panes.drawer().parentProperty().isNotNull(),
+                typeAhead);
         commands.setRules(rules::apply);
 
         cluster.session().snapshotSummary().ifPresent(snapshot -> registerSnapshot(snapshot, host));
@@ -415,15 +418,16 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return pane;
     }
 
-    private void register(PagesHost host) {
+    private void register(PagesHost host, TypeAhead typeAhead) {
         commands.onRun(
                 command -> {
+                    typeAhead.cancel();
                     if (actsOnKeys(command)) {
                         panes.showKeys();
                     }
                 },
                 host::warn);
-        commands.on(AppCommand.EDIT, center::edit)
+        commands.on(AppCommand.EDIT, () -> center.edit(commands))
                 .toggle(AppCommand.PRODUCTION, safeguard.markedProperty(), production::toggle)
                 .on(AppCommand.SAVE, center.editor()::save)
                 .toggle(AppCommand.COMPARE, center.editor().comparingProperty(), center::toggleComparison)
@@ -480,6 +484,10 @@ public final class Workspace extends BorderPane implements AutoCloseable {
             other.panes.showKeys();
             other.operations.copyFrom(scope);
         });
+    }
+
+    private void focusValue() {
+        center.focusValue();
     }
 
     /** Focuses the drawer that holds the tool panes, or closes the drawer if it already has the focus. */

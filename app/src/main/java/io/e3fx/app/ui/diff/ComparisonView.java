@@ -125,8 +125,9 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         return form.add(this);
     }
 
+    /** Focuses the diff. While there is none, this view holds the focus for it. */
     public void focus() {
-        list.requestFocus();
+        (list.isVisible() ? list : this).requestFocus();
     }
 
     @Override
@@ -172,8 +173,12 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
     }
 
     private void showList(boolean isShown) {
+        boolean hadFocus = Nodes.isFocusOwner(this) || Nodes.isFocusOwner(list);
         Nodes.show(list, isShown);
         Nodes.show(empty, !isShown);
+        if (hadFocus) {
+            focus();
+        }
     }
 
     /** Moves to the change after or before the selected line, wrapping around. */

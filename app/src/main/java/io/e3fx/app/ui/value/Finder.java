@@ -15,7 +15,9 @@ public final class Finder implements AutoCloseable {
     private final FindBar bar;
     private final Subscriptions subscriptions = new Subscriptions();
     private Runnable requestEditing = () -> {};
+    private Runnable releaseEditing = () -> {};
     private boolean isEditable;
+    private boolean hasBegunEditing;
 
     /**
      * Creates a finder with its bar hidden.
@@ -26,7 +28,10 @@ public final class Finder implements AutoCloseable {
      */
     public Finder(ValueContext context, TextBuffer buffer, ObjIntConsumer<Spans> mark, Runnable back) {
         model = new FindViewModel(context, buffer);
-        bar = new FindBar(model, context.texts(), back);
+        bar = new FindBar(model, context.texts(), () -> {
+            back.run();
+            dismissed();
+        });
         subscriptions.add(bar::close);
         subscriptions.add(model.findingsProperty().subscribe(now -> mark.accept(now.matches(), now.current())));
     }
@@ -38,6 +43,7 @@ public final class Finder implements AutoCloseable {
 
     public void setEditable(boolean isEditable) {
         this.isEditable = isEditable;
+        hasBegunEditing &= isEditable;
         bar.setEditable(isEditable);
     }
 
@@ -46,13 +52,28 @@ public final class Finder implements AutoCloseable {
         requestEditing = request;
     }
 
+    /** Sets what runs when the bar closes, if it was Replace that started the editing. */
+    public void setEditRelease(Runnable release) {
+        releaseEditing = release;
+    }
+
+    private void dismissed() {
+        if (hasBegunEditing) {
+            hasBegunEditing = false;
+            releaseEditing.run();
+        }
+    }
+
     public void find() {
         bar.prompt(false);
     }
 
     /** Opens the find bar, with the replacement row if the text can be edited. */
     public void replace() {
-        requestEditing.run();
+        if (!isEditable) {
+            requestEditing.run();
+            hasBegunEditing = isEditable;
+        }
         bar.prompt(isEditable);
     }
 

@@ -14,6 +14,8 @@ import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A paste, a copy or an export takes the keys that the user saw. */
 class CopyWindowTest extends KitWindow {
@@ -54,6 +56,20 @@ class CopyWindowTest extends KitWindow {
         pasteInto("/there");
         driver.click("#dialog-action");
         driver.expect("both keys", () -> (get("/there/limit") + get("/there/other")).equals("good1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/live/limit", "/live/second"})
+    void pasteAtTheRootOfAnotherClusterKeepsThePathsOfOneKeyOrSeveral(String key) {
+        put(key, "copied");
+        connect();
+        copyRows("/live");
+        cluster = kit.cluster();
+        put("/there/a", "1");
+        connect();
+        pasteInto("/");
+        driver.click("#dialog-action");
+        driver.expect("the same path", () -> get(key).equals("copied"));
     }
 
     @Test

@@ -301,6 +301,28 @@ class EverydayTasksTest extends EditorWindow {
     }
 
     @Test
+    void importsADirectoryThatAColleagueExported() throws IOException {
+        Map<String, String> billing = Map.of("/billing/db/host", "db", "/billing/timeout", "3s");
+        billing.forEach(this::put);
+        put("/web/host", "web");
+        connect();
+        clickIn("#key-tree", "/billing");
+        driver.choose(AppCommand.EXPORT);
+        // The app remembers its exports by their paths.
+        Path received = Files.move(exportAsYaml(), home.resolve("received.yaml"));
+
+        cluster = kit.cluster();
+        connect();
+        driver.choose(AppCommand.IMPORT);
+        driver.enter("#import-file", received.toString());
+        driver.press(KeyCode.ENTER);
+        driver.click("Create 2 keys");
+
+        assertStored(billing);
+        driver.expect("the directory", () -> driver.isInTree("/billing"));
+    }
+
+    @Test
     void findsAndEditsAKeyWrittenThroughV2() {
         put("/message", "v3");
         connect();
@@ -334,7 +356,7 @@ class EverydayTasksTest extends EditorWindow {
         Path file = exportAsYaml();
 
         assertStored(Map.of("/team/host", "db2", "/other/secret", "hidden"));
-        assertThat(file).hasContent("host: \"db2\"");
+        assertThat(file).hasContent("/team:\n  host: \"db2\"");
         assertThat(tableRows()).containsExactly("host");
     }
 

@@ -233,7 +233,7 @@ class FindWindowTest extends KitWindow {
                         .queryTextInputControl()
                         .setText(file.toString()));
         confirm();
-        assertThat(Files.readString(file)).isEqualToIgnoringWhitespace("{\"one\":\"port=1\"}");
+        assertThat(Files.readString(file)).isEqualToIgnoringWhitespace("{\"/app\":{\"one\":\"port=1\"}}");
     }
 
     @Test

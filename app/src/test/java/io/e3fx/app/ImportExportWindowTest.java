@@ -7,8 +7,10 @@ import io.e3fx.app.keys.undo.Task;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.KeyNames;
 import io.e3fx.keyspace.formats.ListMode;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.testkit.MemberFlags;
@@ -249,6 +251,7 @@ class ImportExportWindowTest extends KitWindow {
         run(AppCommand.EXPORT);
         Path file = Files.createDirectory(home.resolve("out")).resolve("app.yml");
         driver.enter("#export-place", file.toString());
+        choose("#export-names", KeyNames.RELATIVE);
         assertThat(driver.isUsable("#export-lists")).isFalse();
         driver.click("#dialog-action");
         assertThat(file).hasContent("host: \"db1\"");
@@ -266,6 +269,34 @@ class ImportExportWindowTest extends KitWindow {
         preview("out/app.yml", "host: db2\n");
         driver.click("Update 1 key");
         assertThat(get("/app/host")).isEqualTo("db2");
+    }
+
+    @Test
+    void destinationReplacesTheExportedDirectoryUnlessTheUserKeepsIt() throws Exception {
+        put("/production/db/host", "old");
+        connect();
+        driver.reveal("/production");
+        run(AppCommand.IMPORT_HERE);
+        preview("received.yaml", "/staging:\n  db:\n    host: new\n");
+        driver.expect(
+                "the proposal",
+                () -> driver.shows("Replace /staging/ with the destination") && driver.shows("Update 1 key"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+
+        choose("#import-source", Bytes.EMPTY);
+        driver.click("Show differences");
+        driver.click("Create 1 key");
+        assertThat(get("/production/staging/db/host")).isEqualTo("new");
+    }
+
+    @Test
+    void exportOfADirectoryIsComparedOnlyWithThatDirectory() throws Exception {
+        List.of("/app/host", "/app/added", "/other/host").forEach(key -> put(key, "1"));
+        connect();
+        run(AppCommand.IMPORT);
+        driver.click("#differences-both");
+        preview("app.yaml", "/app:\n  host: 1\n");
+        driver.expect("the added key", () -> driver.shows("1 only here, 1 identical."));
     }
 
     @Test

@@ -53,7 +53,7 @@ class LargeDirectoryTest extends KitWindow {
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
         driver.expect("the file", () -> Files.exists(file));
-        assertThat(Files.readAllLines(file)).hasSize(KEYS + 2).endsWith("  \"11999\": \"value 11999\"", "}");
+        assertThat(Files.readAllLines(file)).hasSize(KEYS + 4).endsWith("    \"11999\": \"value 11999\"", "  }", "}");
     }
 
     private List<String> texts(String list) {

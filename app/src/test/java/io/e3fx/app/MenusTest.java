@@ -75,8 +75,11 @@ class MenusTest extends KitWindow {
                 .contains("etcdctl", "get", "/app/alpha");
         driver.robot().interact(copyAs.getItems().get(5)::fire);
         assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
-                .contains("txn", "second");
+                .endsWith(" put /app/alpha second");
         driver.robot().interact(copyAs.getItems().get(6)::fire);
+        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .contains("txn", "second");
+        driver.robot().interact(copyAs.getItems().get(7)::fire);
         assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
                 .endsWith("watch /app/alpha");
 

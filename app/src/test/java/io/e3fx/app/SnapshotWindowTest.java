@@ -78,6 +78,27 @@ class SnapshotWindowTest extends KitWindow {
     }
 
     @Test
+    void clusterPageRestoresFromASnapshotAndListsAddedKeysUnselected() throws Exception {
+        put("/app/changed", "old");
+        put("deleted", "old");
+        Path backup = home.resolve("backup.db");
+        KitSnapshots.save(cluster, backup);
+        put("/app/changed", "new");
+        put("/added", "new");
+        cluster.delete("deleted");
+        connect();
+        driver.open("overview");
+
+        driver.click("#maintenance-restore");
+        driver.enter("#snapshot-path", backup.toString());
+        driver.click("#dialog-action");
+        driver.expect("the differences", () -> driver.showsPartly("1 new, 1 changed, 1 only here"));
+        driver.click("Create 1 key, update 1 key");
+
+        assertThat(List.of(get("/app/changed"), get("deleted"), get("/added"))).containsExactly("old", "old", "new");
+    }
+
+    @Test
     void restoreNeedsAnOpenCluster() throws Exception {
         put("/a", "1");
         Path backup = home.resolve("backup.db");

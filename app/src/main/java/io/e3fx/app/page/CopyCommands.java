@@ -7,6 +7,8 @@ import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.page.Needs.Condition;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
@@ -23,8 +25,12 @@ public record CopyCommands(Page page) {
     private static final Needs FOR_SHOWN_NODE =
             Needs.of(Condition.LIVE, Condition.CURRENT_REVISION, Condition.KEYS_SHOWN, Condition.LOADED_KEY);
 
-    /** The three "Copy as" commands for one program, such as curl: one each for a read, a write and a watch. */
+    /** The "Copy as" commands for one program, such as curl: a read, a plain put, a guarded write and a watch. */
     private record Lines(Program program, AppCommand read) {
+
+        AppCommand put() {
+            return new AppCommand(read.name() + "Put", AppCommand.Place.PAGE, FOR_SHOWN_NODE);
+        }
 
         AppCommand write() {
             return new AppCommand(read.name() + "Write", AppCommand.Place.PAGE, FOR_SHOWN_NODE);
@@ -43,7 +49,7 @@ public record CopyCommands(Page page) {
     /** The content of the "Copy as" menu, one group for each program. */
     public static List<List<AppCommand>> groups() {
         return LINES.stream()
-                .map(lines -> List.of(lines.read(), lines.write(), lines.watch()))
+                .map(lines -> List.of(lines.read(), lines.put(), lines.write(), lines.watch()))
                 .toList();
     }
 
@@ -56,8 +62,10 @@ public record CopyCommands(Page page) {
         for (Lines lines : LINES) {
             Program program = lines.program();
             table.on(lines.read(), () -> copyRequest(program))
+                    .on(lines.put(), () -> page.withSelectedNode(node -> copyPut(node, program)))
                     .on(lines.write(), () -> page.withSelectedNode(node -> copyWrite(node, program)))
                     .on(lines.watch(), () -> page.withSelectedNode(node -> copyWatch(node, program)))
+                    .enableWhen(lines.put(), hasValue)
                     .enableWhen(lines.write(), hasValue)
                     .enableWhen(lines.watch(), shown.map(Optional::isPresent));
         }
@@ -77,6 +85,15 @@ public record CopyCommands(Page page) {
                         .shown()
                         .flatMap(KeyNode::value)
                         .isPresent();
+    }
+
+    /** Refers to no revision or lease, so that the command also works in another cluster. */
+    private void copyPut(KeyNode node, Program program) {
+        copyAs(
+                node.value()
+                        .flatMap(
+                                value -> requests().of(new Write.Put(node.path().key(), value, Ttl.NONE, Guard.NONE))),
+                program);
     }
 
     private void copyWrite(KeyNode node, Program program) {

@@ -60,6 +60,9 @@ public interface PageHost {
     /** Shows the cluster's tab, and opens the link there. */
     void follow(ShownCluster cluster, Link link);
 
+    /** Asks for a snapshot, opens it in its own tab, and shows the comparison that would take the cluster back to it. */
+    void compareWithSnapshot(ShownCluster cluster);
+
     /** The files that were exported last; saved when they change. */
     ObjectProperty<RecentExports> recentExports();
 

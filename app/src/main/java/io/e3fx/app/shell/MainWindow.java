@@ -39,6 +39,7 @@ import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.AppIcon;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
@@ -257,12 +258,29 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         snapshotDialog(revision).open(file);
     }
 
+    @Override
+    public void compareWithSnapshot(ShownCluster cluster) {
+        String root = TreePath.ROOT.toString();
+        Consumer<ShownCluster> compare = snapshot -> {
+            if (cluster.source().isPast()) {
+                cluster.readLive();
+            }
+            follow(cluster, new Link.Compare(snapshot, root, root));
+        };
+        snapshotDialog(Backup.NEWEST, cluster.session().access().separator(), compare)
+                .show();
+    }
+
     private OpenSnapshotDialog snapshotDialog(long revision) {
-        return new OpenSnapshotDialog(
-                stage, revision, settingsStore.separator(), context.background(), context.texts(), snapshot -> {
-                    tabs.openSnapshot(snapshot.summary(), new ClusterPages(snapshot, settingsStore, context, this));
-                    focusPage();
-                });
+        return snapshotDialog(revision, settingsStore.separator(), _ -> focusPage());
+    }
+
+    private OpenSnapshotDialog snapshotDialog(long revision, char separator, Consumer<ShownCluster> opened) {
+        return new OpenSnapshotDialog(stage, revision, separator, context.background(), context.texts(), snapshot -> {
+            ClusterPages pages = new ClusterPages(snapshot, settingsStore, context, this);
+            tabs.openSnapshot(snapshot.summary(), pages);
+            opened.accept(pages.shown().cluster());
+        });
     }
 
     @Override

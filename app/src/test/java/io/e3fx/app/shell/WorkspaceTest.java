@@ -211,6 +211,9 @@ class WorkspaceTest {
         public void openSnapshot(Path snapshot, long revision) {}
 
         @Override
+        public void compareWithSnapshot(ShownCluster cluster) {}
+
+        @Override
         public void toast(String message) {}
 
         @Override

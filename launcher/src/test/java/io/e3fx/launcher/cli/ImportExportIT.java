@@ -67,6 +67,11 @@ class ImportExportIT {
         CommandRun csv = CommandRun.of(folder, "export", "-", "--format=csv", "--prefix=/app", "--endpoints", url);
         assertThat(csv.err()).contains("import with --prefix /app");
         expectPiped(0, "no changes; 2 unchanged", csv.out(), "--format=csv", "--prefix=/app");
+        CommandRun full = CommandRun.of(
+                folder, "export", "-", "--format=yaml", "--prefix=/app", "--full-names", "--endpoints", url);
+        assertThat(full.err()).doesNotContain("--prefix");
+        expectPiped(0, "no changes; 2 unchanged", full.out(), "--format=yaml");
+        expect(2, "needs JSON, YAML or CSV", "export", "-", "--format=env", "--full-names");
         expectPiped(0, "1 unchanged", export.out());
         expectPiped(1, "is empty", "");
         expectPiped(1, "--format", "piped: 1");

@@ -18,7 +18,7 @@ import javafx.scene.layout.HBox;
  */
 final class OverviewView extends BorderPane {
 
-    private static final double MIN_ONE_LINE_WIDTH = 760;
+    private static final double MIN_ONE_LINE_WIDTH = 870;
     private static final double SCROLL_BAR_WIDTH = 8;
 
     OverviewView(

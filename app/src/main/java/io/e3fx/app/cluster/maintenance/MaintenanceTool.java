@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
@@ -83,7 +84,9 @@ public final class MaintenanceTool {
                 context.background(),
                 members.advice(context.texts()),
                 context.failureMessages());
-        view = new MaintenanceView(model, this::confirm, ui);
+        Button restore = ui.button("restore", () -> page.host().compareWithSnapshot(page.cluster()));
+        page.scope().watch(page.availability().denied(Need.READ), restore::setDisable);
+        view = new MaintenanceView(model, this::confirm, restore, ui);
         var isReadOnly = page.availability().denied(Need.MAINTAIN);
         var denial = page.availability().denial(Need.INSPECT);
         page.scope().add(model::cancel);

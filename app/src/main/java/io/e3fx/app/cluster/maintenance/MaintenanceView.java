@@ -22,7 +22,7 @@ import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** The button that saves a snapshot, and the menu of the other maintenance operations. */
+/** The buttons that save a snapshot and restore keys from one, and the menu of the other maintenance operations. */
 public final class MaintenanceView extends HBox {
 
     private final MaintenanceViewModel model;
@@ -37,7 +37,7 @@ public final class MaintenanceView extends HBox {
     private final Button dismiss;
     private final Node footer;
 
-    MaintenanceView(MaintenanceViewModel model, Consumer<Action> confirm, Controls ui) {
+    MaintenanceView(MaintenanceViewModel model, Consumer<Action> confirm, Button restore, Controls ui) {
         this.model = model;
         this.ui = ui;
         Button snapshot = ui.button(Action.SNAPSHOT.name(), () -> confirm.accept(Action.SNAPSHOT));
@@ -53,7 +53,7 @@ public final class MaintenanceView extends HBox {
         }
         restriction = ui.label("restriction", "remark");
         getStyleClass().add("overview-actions");
-        getChildren().addAll(snapshot, menu);
+        getChildren().addAll(snapshot, restore, menu);
         operation = ui.label("operation", "section-title");
         state = ui.label("state");
         finished = ui.label("finished", "remark");

@@ -20,6 +20,7 @@ import io.e3fx.files.SaveTarget;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.FileLimits;
+import io.e3fx.keyspace.formats.KeyNames;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.keyspace.kubernetes.ExportReport;
@@ -45,6 +46,7 @@ final class ExportDialog extends RequestDialog {
     private final String name;
     private String omitted = "";
     private final ComboBox<FileFormat> format;
+    private final ComboBox<KeyNames> names;
     private final CheckBox lists;
     private final ObjectOptions objects;
     private final PathField destination;
@@ -64,11 +66,15 @@ final class ExportDialog extends RequestDialog {
         Controls ui = new Controls(texts, "export");
         format = ui.choice("format", model.formats());
         format.valueProperty().bindBidirectional(model.formatProperty());
+        names = ui.choice("names", List.of(KeyNames.values()));
+        names.valueProperty().bindBidirectional(model.namesProperty());
+        Node namesField = field(texts.get("export.names"), names);
         lists = ui.checkBox("lists", true);
         lists.selectedProperty().bindBidirectional(model.writesListsProperty());
         objects = new ObjectOptions(model, context.values(), scope());
         format.valueProperty().subscribe(selected -> {
             Nodes.show(lists, selected.supportsLists() && !lists.isSelected());
+            Nodes.show(namesField, selected.offersFullNames());
             Nodes.show(objects, selected == FileFormat.KUBERNETES);
             preview.setWrapText(selected == FileFormat.KUBERNETES);
             preview.setPrefRowCount(selected == FileFormat.KUBERNETES ? 7 : 10);
@@ -85,7 +91,7 @@ final class ExportDialog extends RequestDialog {
             append(paths(keys.paths(), texts));
         }
         append(
-                field(texts.get("export.format"), format),
+                Nodes.row("differences-totals", field(texts.get("export.format"), format), namesField),
                 field(texts.get("export.place"), destination),
                 objects,
                 Nodes.row("differences-totals", ui.id("summary", summary), Nodes.spacer(), lists),
@@ -206,6 +212,7 @@ final class ExportDialog extends RequestDialog {
     private void show(State state) {
         action().setDisable(true);
         format.setDisable(state instanceof State.Writing);
+        names.setDisable(state instanceof State.Writing);
         lists.setDisable(state instanceof State.Writing);
         destination.setDisable(state instanceof State.Writing);
         objects.setDisable(state instanceof State.Writing);

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.importexport;
 import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
@@ -12,6 +13,7 @@ import io.e3fx.keyspace.formats.ExportAdapter;
 import io.e3fx.keyspace.formats.ExportLists;
 import io.e3fx.keyspace.formats.ExportSource;
 import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.KeyNames;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.formats.SelectedKeys;
 import io.e3fx.keyspace.kubernetes.EncryptionKeys;
@@ -90,6 +92,7 @@ public final class ExportViewModel implements AutoCloseable {
     private final Latest work;
     private final Background background;
     private final ObjectProperty<FileFormat> format = new SimpleObjectProperty<>(FileFormat.NESTED_JSON);
+    private final ObjectProperty<KeyNames> names = new SimpleObjectProperty<>(KeyNames.FULL);
     private final BooleanProperty writesLists = new SimpleBooleanProperty(true);
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Reading(0, 0));
     private Optional<ExportSource> source = Optional.empty();
@@ -106,6 +109,7 @@ public final class ExportViewModel implements AutoCloseable {
         this.separator = separator;
         this.background = background;
         this.work = new Latest(background);
+        names.subscribe((_, _) -> prepareExport());
         writesLists.subscribe((_, _) -> prepareExport());
         format.subscribe((_, now) -> {
             if (!export.map(Export::format).equals(Optional.of(now))) {
@@ -127,6 +131,10 @@ public final class ExportViewModel implements AutoCloseable {
         return format;
     }
 
+    public ObjectProperty<KeyNames> namesProperty() {
+        return names;
+    }
+
     /** Whether numbered keys become lists, in the formats that have them. */
     public BooleanProperty writesListsProperty() {
         return writesLists;
@@ -136,9 +144,11 @@ public final class ExportViewModel implements AutoCloseable {
         return state.getReadOnlyProperty();
     }
 
-    /** The import destination that gives the exported keys their names again. */
+    /** The import destination that gives the exported keys their names again. Empty if the file names their directory. */
     String importPrefix() {
-        return source.map(all -> all.strippedPrefix().toString()).orElse("");
+        Bytes prefix = source.map(ExportSource::strippedPrefix).orElse(Bytes.EMPTY);
+        boolean isFull = names.get() == KeyNames.FULL && format.get().offersFullNames();
+        return isFull && !TreePath.ofPrefix(prefix).isRoot() ? "" : prefix.toString();
     }
 
     /** Reads the given keys and directories recursively. They must not overlap. */
@@ -218,10 +228,11 @@ public final class ExportViewModel implements AutoCloseable {
         Optional<FileFormat> wanted = isFormatSelected ? Optional.of(format.get()) : Optional.empty();
         dropExport();
         state.set(new State.Preparing());
+        KeyNames keyNames = names.get();
         boolean withLists = writesLists.get();
         run(Duration.ZERO, () -> {
-            Export adapted = wanted.map(one -> ExportAdapter.adapt(all, one, separator))
-                    .orElseGet(() -> ExportAdapter.adaptKeepingAllKeys(all, separator));
+            Export adapted = wanted.map(one -> ExportAdapter.adapt(all, one, keyNames, separator))
+                    .orElseGet(() -> ExportAdapter.adaptKeepingAllKeys(all, keyNames, separator, FileFormat.CSV));
             Export prepared = withLists ? ExportLists.apply(adapted) : adapted;
             String preview = prepared.preview();
             boolean hasLists = ExportLists.areIn(prepared);

@@ -14,14 +14,20 @@ import io.e3fx.app.ui.ReadOptionsField;
 import io.e3fx.app.ui.RecentExports;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.formats.KeyNames;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Loss;
+import io.e3fx.keyspace.formats.ReadOptions;
+import io.e3fx.keyspace.formats.SourceDirectory;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -39,6 +45,7 @@ final class FileSide implements ComparisonSide {
     private final PathField pathField;
     private final CheckBox setsTtls;
     private final ReadOptionsField options;
+    private final SourceChoice source;
     private final KeyNaming naming;
     private final Texts texts;
     private final ShownCluster cluster;
@@ -57,6 +64,7 @@ final class FileSide implements ComparisonSide {
         Window owner = page.host().window();
         relativeNames = RequestDialog.message(texts.get("import.relative", String.valueOf(naming.separator())));
         setsTtls = new Controls(texts, "import").checkBox("ttls", false);
+        source = new SourceChoice(new Controls(texts, "import"));
         pathField = new PathField("import-file", texts);
         options = new ReadOptionsField(pathField, texts);
         pathField.addChooser("connect.choose", () -> pathField.openFile(owner, exports.folder()));
@@ -65,6 +73,7 @@ final class FileSide implements ComparisonSide {
         pathField.textField().setTooltip(new Tooltip(texts.get("import.kinds")));
         pathField.textField().textProperty().subscribe(_ -> {
             options.offer(false, false);
+            source.reset();
             setsTtls.setSelected(false);
             Nodes.show(setsTtls, false);
         });
@@ -79,7 +88,7 @@ final class FileSide implements ComparisonSide {
 
     @Override
     public List<Node> options() {
-        return List.of(relativeNames, options, setsTtls);
+        return List.of(relativeNames, source.node(), options, setsTtls);
     }
 
     @Override
@@ -87,6 +96,7 @@ final class FileSide implements ComparisonSide {
         Nodes.show(relativeNames, false);
         if (state instanceof State.Found found) {
             Differences differences = found.differences();
+            source.show(differences.fileTraits().source());
             options.offer(
                     differences.fileTraits().hasLists(), differences.losses().count(Loss.MERGED) > 0);
             Nodes.show(setsTtls, setsTtls.isSelected() || differences.plan().dependsOnTtlOption());
@@ -105,6 +115,7 @@ final class FileSide implements ComparisonSide {
     public void onChange(Runnable action) {
         pathField.textField().textProperty().subscribe((_, _) -> action.run());
         options.onChange(action);
+        source.onChange(action);
         setsTtls.selectedProperty().subscribe((_, _) -> action.run());
     }
 
@@ -112,9 +123,20 @@ final class FileSide implements ComparisonSide {
     public Optional<Callable<Differences>> comparisonTask(TreePlanner planner, String directory, Scope scope) {
         Plan.Kind kind = setsTtls.isSelected() ? Plan.Kind.FROM_FILE_WITH_TTLS : Plan.Kind.FROM_FILE;
         ReadOptionsField.Input input = options.input();
+        Optional<Bytes> selected = source.selected();
         return pathField
                 .path()
-                .map(file -> () -> planner.compareFile(file, input.parse(), naming, directory, kind, scope));
+                .map(file -> () -> planner.compareFile(
+                        file, withHints(input.parse(), file, selected), naming, directory, kind, scope));
+    }
+
+    private ReadOptions withHints(ReadOptions reading, Path file, Optional<Bytes> selected) {
+        boolean mayHaveFullNames = FileFormat.ofName(file.toString())
+                .map(FileFormat::offersFullNames)
+                .orElse(true);
+        Optional<KeyNames> exportedWith =
+                exports.prefixOf(file).map(prefix -> prefix.isEmpty() ? KeyNames.FULL : KeyNames.RELATIVE);
+        return mayHaveFullNames ? reading.replacingSource(new SourceDirectory.Hints(exportedWith, selected)) : reading;
     }
 
     @Override
@@ -130,7 +152,7 @@ final class FileSide implements ComparisonSide {
         });
     }
 
-    /** The names in an export are relative, so they need their former prefix to be full names again. */
+    /** Relative names in an export need their former prefix to be full names again. */
     private String exportedPrefix() {
         return pathField.path().flatMap(exports::prefixOf).orElse("");
     }

@@ -360,16 +360,24 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         Activity.COPY,
                         paste.kind(),
                         sources,
-                        sources.size() == 1
-                                ? sources.getFirst()
-                                        .movedInto(directory, connection().separator())
-                                : directory,
+                        pasteDestination(copied, directory),
                         true,
                         copied.selection().cluster().equals(cluster)
                                 ? Optional.empty()
                                 : Optional.of(host.title(cluster)),
                         false),
                 paste);
+    }
+
+    /** The new path of one source, or the directory for several. At the root of another keyspace, paths are kept. */
+    private TreePath pasteDestination(CopiedKeys copied, TreePath directory) {
+        List<TreePath> sources = copied.paths();
+        boolean isOne = sources.size() == 1;
+        char separator = connection().separator();
+        if (directory.isRoot() && !copied.selection().cluster().equals(cluster)) {
+            return Transfer.samePath(isOne ? sources.getFirst() : Transfer.commonAncestor(sources), separator);
+        }
+        return isOne ? sources.getFirst().movedInto(directory, separator) : directory;
     }
 
     /** Returns the transfer kind for copying or comparing keys between the two sessions. */

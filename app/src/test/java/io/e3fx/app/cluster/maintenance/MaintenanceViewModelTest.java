@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import javafx.application.Platform;
+import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,7 +66,8 @@ class MaintenanceViewModelTest {
     void explainsThatRootRoleIsRequiredWhenStatusIsDenied(FxRobot robot) {
         createModel(robot);
         robot.interact(() -> {
-            MaintenanceView view = new MaintenanceView(model, _ -> {}, new Controls(Texts.load(), "maintenance"));
+            MaintenanceView view =
+                    new MaintenanceView(model, _ -> {}, new Button(), new Controls(Texts.load(), "maintenance"));
             view.update(false, Optional.empty());
             assertThat(((Labeled) view.restriction()).getText()).contains("require the root role");
             assertThat(Action.values()).noneMatch(action -> view.enabled(action).getValue());

@@ -22,6 +22,7 @@ import io.e3fx.client.v2.DirectoryWalk;
 import io.e3fx.files.SaveTarget;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.FileLimits;
+import io.e3fx.keyspace.formats.KeyNames;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.testkit.KitKeys;
@@ -87,11 +88,13 @@ class ExportViewModelTest {
     }
 
     @Test
-    void exportedNamesAreRelativeToCommonParent() {
+    void exportedNamesAreFullOrRelativeToCommonParent() {
         keys.put("/app/a/x", "1");
         keys.put("/app/b", "2");
         model.formatProperty().set(FileFormat.FLAT_JSON);
         model.read(List.of(TreePath.of("/app/a"), TreePath.of("/app/b")));
+        assertThat(ready().preview()).contains("\"/app/a/x\": \"1\"", "\"/app/b\": \"2\"");
+        model.namesProperty().set(KeyNames.RELATIVE);
         assertThat(ready().preview()).contains("\"a/x\": \"1\"", "\"b\": \"2\"");
         model.formatProperty().set(FileFormat.ETCDCTL);
         assertThat(ready().preview()).as("/app/b in base64").contains("L2FwcC9i");

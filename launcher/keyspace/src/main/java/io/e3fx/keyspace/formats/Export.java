@@ -27,8 +27,10 @@ import tools.jackson.core.exc.JacksonIOException;
  * Keys that have been adapted to a format and are ready to be written. Thread-safe.
  *
  * @param entries the entries in output order
+ * @param top the name of the one mapping that holds all entries of a nested file; empty for none
  */
-public record Export(FileFormat format, char separator, Spool<FileEntry> entries, int keyCount, Losses losses)
+public record Export(
+        FileFormat format, char separator, Spool<FileEntry> entries, int keyCount, Losses losses, String top)
         implements AutoCloseable {
 
     private static final int MAX_PREVIEW_CHARACTERS = 2_000;
@@ -41,7 +43,7 @@ public record Export(FileFormat format, char separator, Spool<FileEntry> entries
     /** The beginning of the file, without its byte-order mark. For Kubernetes it lists the objects, to keep Secrets masked. */
     public String preview() throws IOException {
         if (format == FileFormat.KUBERNETES) {
-            return new Export(FileFormat.FOLDER, separator, entries, keyCount, losses).preview();
+            return new Export(FileFormat.FOLDER, separator, entries, keyCount, losses, top).preview();
         }
         StringWriter out = new StringWriter();
         // Allow one extra character for the byte-order mark.
@@ -112,10 +114,10 @@ public record Export(FileFormat format, char separator, Spool<FileEntry> entries
         Iterable<FileEntry> some = until(shouldStop, progress, Spool.Item::entry);
         Iterable<Spool.Item<FileEntry>> nested = until(shouldStop, progress, item -> item);
         switch (format) {
-            case NESTED_JSON -> JsonFile.writeNested(nested, separator, out);
+            case NESTED_JSON -> JsonFile.writeNested(nested, top, separator, out);
             case FLAT_JSON -> JsonFile.writeFlat(some, out);
             case ETCDCTL -> JsonFile.writeEtcdctl(some, out);
-            case YAML -> YamlFile.write(nested, separator, out);
+            case YAML -> YamlFile.write(nested, top, separator, out);
             case ENV -> EnvFile.write(some, out);
             case PROPERTIES -> PropertiesFile.write(some, out);
             case CSV -> CsvFile.write(some, out);

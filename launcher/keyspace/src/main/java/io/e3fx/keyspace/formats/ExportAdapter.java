@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.formats.FileContents.Naming;
 import io.e3fx.keyspace.syntax.Formats;
@@ -8,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -44,12 +46,19 @@ public final class ExportAdapter {
     }
 
     /** Adapts the keys to a format. Losses are reported under the original names. The caller closes the result. */
-    public static Export adapt(ExportSource source, FileFormat format, char separator) {
+    public static Export adapt(ExportSource source, FileFormat format, KeyNames names, char separator) {
         Spool<FileEntry> entries = FileEntryCodec.newSpool();
         try {
             ExportAdapter fitting = new ExportAdapter(format, separator, source.losses());
-            fitting.adapt(source, entries);
-            return new Export(format, separator, entries, fitting.count, fitting.losses.losses());
+            boolean isFull = format == FileFormat.ETCDCTL || (names == KeyNames.FULL && format.offersFullNames());
+            String top = isFull && format.isTree() ? topName(source) : "";
+            if (top.isEmpty()) {
+                fitting.adapt(source, isFull ? Naming.WHOLE : Naming.RELATIVE, entry -> entry, entries);
+            } else {
+                fitting.adapt(source, Naming.RELATIVE, fitting::belowTop, entries);
+            }
+            return new Export(
+                    format, separator, entries, fitting.count, fitting.losses.losses(), fitting.count == 0 ? "" : top);
         } catch (RuntimeException e) {
             entries.close();
             throw e;
@@ -57,33 +66,47 @@ public final class ExportAdapter {
     }
 
     /**
-     * Adapts the keys to the most readable format that neither skips nor renames a key. The caller closes the result.
+     * Adapts the keys to the first format in which no key has to be skipped or renamed. Tries JSON, then
+     * {@code fallback}, and finally uses etcdctl's JSON. The caller closes the result.
      */
-    public static Export adaptKeepingAllKeys(ExportSource source, char separator) {
-        return adaptKeepingAllKeys(source, separator, FileFormat.CSV);
-    }
-
-    /**
-     * Adapts the keys to the first format in which no key has to be skipped or renamed. Tries nested JSON, then
-     * {@code fallback}, and finally uses etcdctl's JSON.
-     */
-    public static Export adaptKeepingAllKeys(ExportSource source, char separator, FileFormat fallback) {
-        for (FileFormat format : List.of(FileFormat.NESTED_JSON, fallback)) {
-            Export export = adapt(source, format, separator);
+    public static Export adaptKeepingAllKeys(ExportSource source, KeyNames names, char separator, FileFormat fallback) {
+        // Nesting drops the separators, so an import with the default one would give other names.
+        boolean needsSeparators = names == KeyNames.FULL && separator != TreePath.SLASH;
+        FileFormat json = needsSeparators ? FileFormat.FLAT_JSON : FileFormat.NESTED_JSON;
+        for (FileFormat format : List.of(json, fallback)) {
+            Export export = adapt(source, format, names, separator);
             if (LOST_KEYS.stream().allMatch(loss -> export.losses().count(loss) == 0)) {
                 return export;
             }
             export.close();
         }
-        return adapt(source, FileFormat.ETCDCTL, separator);
+        return adapt(source, FileFormat.ETCDCTL, names, separator);
     }
 
-    private void adapt(ExportSource source, Spool<FileEntry> entries) {
-        Naming naming = format == FileFormat.ETCDCTL ? Naming.WHOLE : Naming.RELATIVE;
+    /** The exported directory as one name, by which an import recognizes it. Empty for the root and for binary data. */
+    private static String topName(ExportSource source) {
+        Bytes name = TreePath.ofPrefix(source.strippedPrefix()).bytes();
+        return isTextName(name) ? name.text() : "";
+    }
+
+    private static boolean isTextName(Bytes name) {
+        return name.isText() && name.indexOf('\0', 0) < 0;
+    }
+
+    /** Drops the separator that {@link Placement#name} keeps before an empty segment, because nesting adds it again. */
+    private FileEntry belowTop(FileEntry entry) {
+        Bytes name = entry.name();
+        return name.has(0, separator) ? entry.withName(name.slice(1, name.size())) : entry;
+    }
+
+    private void adapt(ExportSource source, Naming naming, UnaryOperator<FileEntry> rename, Spool<FileEntry> entries) {
         try (UniqueNames names = new UniqueNames(format, separator)) {
-            source.forEach(naming, entry -> claim(entry, names), key -> losses.add(Loss.OWN_VALUE, key.toString()));
+            source.forEach(
+                    naming,
+                    entry -> claim(rename.apply(entry), names),
+                    key -> losses.add(Loss.OWN_VALUE, key.toString()));
             names.resolve();
-            source.forEach(naming, entry -> add(entry, names, entries), _ -> {});
+            source.forEach(naming, entry -> add(rename.apply(entry), names, entries), _ -> {});
         }
     }
 
@@ -122,7 +145,7 @@ public final class ExportAdapter {
         boolean isValuePossible = format.supportsBinary()
                 || (entry.value().isText()
                         && !(format == FileFormat.ENV && entry.value().indexOf('\0', 0) >= 0));
-        boolean isNameText = entry.name().isText() && entry.name().indexOf('\0', 0) < 0;
+        boolean isNameText = isTextName(entry.name());
         boolean isDeep = format.isTree()
                 && entry.name().text().chars().filter(c -> c == separator).count() >= Formats.MAX_DEPTH - 1;
         return isValuePossible && (isNameText || format == FileFormat.ETCDCTL) && !isDeep;

@@ -106,7 +106,8 @@ public final class ExportLists {
                 export.separator(),
                 lists.isEmpty() ? export.entries() : sortItems(),
                 export.keyCount(),
-                losses.losses());
+                losses.losses(),
+                export.top());
     }
 
     private void inspect(Spool.Item<FileEntry> item) {

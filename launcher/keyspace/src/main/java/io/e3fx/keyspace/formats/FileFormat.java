@@ -57,6 +57,11 @@ public enum FileFormat {
         return this == CSV;
     }
 
+    /** Whether an export can have either full or relative names. etcdctl's format always has full ones. */
+    public boolean offersFullNames() {
+        return this == NESTED_JSON || this == FLAT_JSON || this == YAML || this == CSV;
+    }
+
     public boolean supportsLists() {
         return this == NESTED_JSON || this == YAML;
     }

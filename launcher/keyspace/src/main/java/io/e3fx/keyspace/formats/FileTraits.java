@@ -6,6 +6,6 @@ package io.e3fx.keyspace.formats;
  * @param hasLists whether a list became keys
  * @param lacksLeadingSeparators whether it gives keys, and none of them starts with the separator
  */
-public record FileTraits(boolean hasLists, boolean lacksLeadingSeparators) {
-    public static final FileTraits NONE = new FileTraits(false, false);
+public record FileTraits(boolean hasLists, boolean lacksLeadingSeparators, SourceDirectory source) {
+    public static final FileTraits NONE = new FileTraits(false, false, SourceDirectory.NONE);
 }

@@ -23,8 +23,8 @@ final class JsonFile {
 
     private JsonFile() {}
 
-    static void writeNested(Iterable<Spool.Item<FileEntry>> entries, char separator, Writer text) {
-        writeObject(text, out -> new Nested(out).write(entries, separator));
+    static void writeNested(Iterable<Spool.Item<FileEntry>> entries, String top, char separator, Writer text) {
+        writeObject(text, out -> new Nested(out).write(entries, top, separator));
     }
 
     static void writeFlat(Iterable<FileEntry> entries, Writer text) {

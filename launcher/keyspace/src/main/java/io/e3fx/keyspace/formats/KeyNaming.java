@@ -48,9 +48,10 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
      *
      * @param top the destination directory
      */
-    public Wanted wanted(FileContents contents, Bytes prefix, TreePath top, Instant now) throws InvalidFileException {
+    public Wanted wanted(FileContents contents, SourceDirectory source, Bytes prefix, TreePath top, Instant now)
+            throws InvalidFileException {
         Losses.Collector losses = new Losses.Collector();
-        Placement placement = Placement.of(contents.naming(), contents.entries(), prefix, separator, losses);
+        Placement placement = Placement.of(contents.naming(), contents.entries(), source, prefix, separator, losses);
         Set<Bytes> names = new HashSet<>();
         List<KeyRow> keys = new ArrayList<>();
         Set<TreePath> directories = new HashSet<>();

@@ -41,8 +41,20 @@ interface NestedWriter {
         return name.indexOf(separator, start);
     }
 
+    /** Writes the entries into a mapping of this name, or at the top level if the name is empty. */
+    default void write(Iterable<Spool.Item<FileEntry>> entries, String top, char separator) {
+        if (top.isEmpty()) {
+            write(entries, separator);
+            return;
+        }
+        name(top);
+        start(false);
+        write(entries, separator);
+        end(false);
+    }
+
     /** Writes the entries. No key may also be a directory, and the entries of each directory must be adjacent. */
-    default void write(Iterable<Spool.Item<FileEntry>> entries, char separator) {
+    private void write(Iterable<Spool.Item<FileEntry>> entries, char separator) {
         List<Level> open = new ArrayList<>();
         for (Spool.Item<FileEntry> item : entries) {
             FileEntry entry = item.entry();

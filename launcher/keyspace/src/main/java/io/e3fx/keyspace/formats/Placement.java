@@ -14,13 +14,22 @@ import java.util.List;
  *
  * @param prefix empty, or a directory and its separator
  * @param doublesSeparator whether the prefix keeps its last separator in any case, as exports of release 1.0 need
+ * @param replaced the start of the names that the prefix replaces; may be empty
  */
-record Placement(Bytes prefix, char separator, Naming naming, boolean doublesSeparator) {
+record Placement(Bytes prefix, char separator, Naming naming, boolean doublesSeparator, Bytes replaced) {
 
     /** Returns the placement of a file's names, and reports the keys that the user may not expect. */
     static Placement of(
-            Naming naming, Iterable<FileEntry> entries, Bytes prefix, char separator, Losses.Collector warnings) {
-        Placement usual = new Placement(prefix, separator, naming, false);
+            Naming naming,
+            Iterable<FileEntry> entries,
+            SourceDirectory source,
+            Bytes prefix,
+            char separator,
+            Losses.Collector warnings) {
+        if (!source.prefix().isEmpty() && !SourceDirectory.isRoot(prefix)) {
+            return new Placement(prefix, separator, naming, false, source.prefix());
+        }
+        Placement usual = new Placement(prefix, separator, naming, false, Bytes.EMPTY);
         if (prefix.isEmpty() || naming == Naming.RELATIVE) {
             return usual;
         }
@@ -38,7 +47,7 @@ record Placement(Bytes prefix, char separator, Naming naming, boolean doublesSep
         if (!hasPlain || !hasSpecial) {
             return usual;
         }
-        Placement placement = new Placement(prefix, separator, naming, naming != Naming.WHOLE);
+        Placement placement = new Placement(prefix, separator, naming, naming != Naming.WHOLE, Bytes.EMPTY);
         for (FileEntry entry : entries) {
             if (usual.isSpecial(entry.name())) {
                 warnings.add(
@@ -55,16 +64,20 @@ record Placement(Bytes prefix, char separator, Naming naming, boolean doublesSep
      */
     private boolean isSpecial(Bytes name) {
         return naming == Naming.WHOLE
-                ? isInside(name)
+                ? isInside(name, prefix)
                 : name.has(0, separator) && !(naming == Naming.FLAT && name.has(1, separator));
     }
 
-    private boolean isInside(Bytes key) {
-        return TreePath.of(key, separator).isAtOrBelow(TreePath.ofPrefix(prefix));
+    private boolean isInside(Bytes key, Bytes directory) {
+        return TreePath.of(key, separator).isAtOrBelow(TreePath.ofPrefix(directory));
     }
 
     Bytes key(Bytes name) {
-        if (prefix.isEmpty() || (naming == Naming.WHOLE && isInside(name))) {
+        if (!replaced.isEmpty() && isInside(name, replaced)) {
+            // Without the separators, so that the directory's own key moves too.
+            return prefix.slice(0, prefix.size() - 1).concat(name.slice(replaced.size() - 1, name.size()));
+        }
+        if (prefix.isEmpty() || (naming == Naming.WHOLE && isInside(name, prefix))) {
             return name;
         }
         return prefix.concat(name.has(0, separator) && !doublesSeparator ? name.slice(1, name.size()) : name);

@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.formats;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -9,8 +10,10 @@ import java.util.stream.Stream;
  * @param documents the YAML documents to import, numbered from 1, each of which overrides those before it in this list;
  *     empty to import all, which must then agree
  * @param hasDirectories whether the destination stores directories, as v2 does, so that an empty mapping is no key
+ * @param sourceHints present if the destination replaces the directory of full names, as it does in the app
  */
-public record ReadOptions(ListMode lists, List<Integer> documents, boolean hasDirectories) {
+public record ReadOptions(
+        ListMode lists, List<Integer> documents, boolean hasDirectories, Optional<SourceDirectory.Hints> sourceHints) {
 
     public static final ReadOptions DEFAULT = new ReadOptions(ListMode.KEYS, List.of());
 
@@ -19,7 +22,7 @@ public record ReadOptions(ListMode lists, List<Integer> documents, boolean hasDi
     }
 
     public ReadOptions(ListMode lists, List<Integer> documents) {
-        this(lists, documents, false);
+        this(lists, documents, false, Optional.empty());
     }
 
     /** Parses the document numbers that the user typed, such as {@code 1, 3}. */
@@ -37,7 +40,11 @@ public record ReadOptions(ListMode lists, List<Integer> documents, boolean hasDi
     }
 
     public ReadOptions withDirectories() {
-        return new ReadOptions(lists, documents, true);
+        return new ReadOptions(lists, documents, true, sourceHints);
+    }
+
+    public ReadOptions replacingSource(SourceDirectory.Hints hints) {
+        return new ReadOptions(lists, documents, hasDirectories, Optional.of(hints));
     }
 
     /** Rejects the selection unless a file with this many documents has all of it. */

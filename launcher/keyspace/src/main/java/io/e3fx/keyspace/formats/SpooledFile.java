@@ -35,6 +35,7 @@ public final class SpooledFile implements AutoCloseable {
     private final Losses losses;
     private final List<Key> listEnds;
     private final Predicate<TreePath> mayOmit;
+    private final SourceDirectory sourceDirectory;
     private long keyCount;
     private boolean hasLeadingSeparator;
 
@@ -76,12 +77,11 @@ public final class SpooledFile implements AutoCloseable {
         try (Spool<FileEntry> named = FileEntryCodec.newSpool()) {
             EntryCollector found = new EntryCollector(Optional.of(named), options);
             source.readInto(found);
-            Placement placement = Placement.of(
-                    found.contents().naming(),
-                    () -> named.entries().iterator(),
-                    naming.prefix(directory),
-                    separator,
-                    warnings);
+            Iterable<FileEntry> entries = () -> named.entries().iterator();
+            Bytes prefix = naming.prefix(directory);
+            sourceDirectory = SourceDirectory.of(found.contents(), entries, prefix, separator, options);
+            Placement placement =
+                    Placement.of(found.contents().naming(), entries, sourceDirectory, prefix, separator, warnings);
             for (Spool.Item<FileEntry> item : named) {
                 spool.add(
                         placement.key(item.sortKey()), item.rank(), item.entry().withName(Bytes.EMPTY));
@@ -151,7 +151,7 @@ public final class SpooledFile implements AutoCloseable {
     }
 
     public FileTraits traits() {
-        return new FileTraits(!listEnds.isEmpty(), keyCount > 0 && !hasLeadingSeparator);
+        return new FileTraits(!listEnds.isEmpty(), keyCount > 0 && !hasLeadingSeparator, sourceDirectory);
     }
 
     public Losses losses() {

@@ -50,7 +50,7 @@ final class YamlFile {
 
     private YamlFile() {}
 
-    static void write(Iterable<Spool.Item<FileEntry>> entries, char separator, Writer text) {
+    static void write(Iterable<Spool.Item<FileEntry>> entries, String top, char separator, Writer text) {
         Emitter out = new Emitter(DUMP_SETTINGS, new StreamDataWriter() {
             @Override
             public void write(String part) {
@@ -70,7 +70,7 @@ final class YamlFile {
         out.emit(new StreamStartEvent());
         out.emit(new DocumentStartEvent(false, Optional.empty(), Map.of()));
         nested.start(false);
-        nested.write(entries, separator);
+        nested.write(entries, top, separator);
         nested.end(false);
         out.emit(new DocumentEndEvent(false));
         out.emit(new StreamEndEvent());

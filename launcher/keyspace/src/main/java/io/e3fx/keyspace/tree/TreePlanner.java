@@ -28,6 +28,7 @@ import io.e3fx.keyspace.formats.KeyFiles;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.formats.ReadOptions;
+import io.e3fx.keyspace.formats.SourceDirectory;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.OperationLimits;
@@ -180,21 +181,36 @@ public final class TreePlanner {
                 Losses losses = spooled.losses().plus(spooled.leftoverItems(keys.inBulk()));
                 return DiskLists.fill(files -> {
                     Differences found = new Differences(planImport(spooled, kind, files), losses, spooled.traits());
-                    return scope == Scope.BOTH ? withDestination(found, top, spooled::mayOmit, files) : found;
+                    return scope == Scope.BOTH
+                            ? withFileDestination(found, naming, directory, spooled::mayOmit, files)
+                            : found;
                 });
             }
         }
         FileContents contents = KeyFiles.read(file, naming.separator(), options.withDirectories());
-        KeyNaming.Wanted wanted = naming.wanted(contents, prefix, top, clock.instant());
+        SourceDirectory source = SourceDirectory.of(contents, contents.entries(), prefix, naming.separator(), options);
+        KeyNaming.Wanted wanted = naming.wanted(contents, source, prefix, top, clock.instant());
         WantedEntries entries = new WantedEntries(List.of(wanted.subtree()), List.of());
         return DiskLists.fill(files -> {
             Plan plan = plan(Transfer.to(kind, top, top), entries, clock.instant(), files);
             Differences found = new Differences(
                     plan,
                     contents.losses().plus(wanted.losses()),
-                    new FileTraits(!contents.listEnds().isEmpty(), false));
-            return scope == Scope.BOTH ? withDestination(found, top, wanted.mayOmit(), files) : found;
+                    new FileTraits(!contents.listEnds().isEmpty(), false, source));
+            return scope == Scope.BOTH ? withFileDestination(found, naming, directory, wanted.mayOmit(), files) : found;
         });
+    }
+
+    /** Without a destination, the export of a directory says nothing about the keys outside that directory. */
+    private Differences withFileDestination(
+            Differences found, KeyNaming naming, String directory, Predicate<TreePath> mayOmit, DiskLists files)
+            throws EtcdException, InterruptedException {
+        if (!directory.isBlank()) {
+            return withDestination(found, naming.top(naming.prefix(directory)), mayOmit, files);
+        }
+        Bytes source = found.fileTraits().source().prefix();
+        TreePath top = naming.top(naming.hasTextPaths() ? naming.prefix(source.text()) : source);
+        return withDestination(found, top, mayOmit.or(key -> key.bytes().equals(top.bytes())), files);
     }
 
     /** Compares a directory in the source keyspace with the target directory in this keyspace. */

@@ -62,11 +62,14 @@ class ExportAdapterTest {
                 TreePath key = name.equals("/a") ? TreePath.of(name).asOwnKey() : TreePath.of(name);
                 source.entry(new KeyRow(key, Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 1, 1));
             }
-            assertThat(names(Exports.contents(ExportAdapter.adapt(source, FileFormat.FLAT_JSON, '/'))))
+            assertThat(names(Exports.contents(
+                            ExportAdapter.adapt(source, FileFormat.FLAT_JSON, KeyNames.RELATIVE, '/'))))
                     .containsExactly("!a", "/k10", "/k1", "foo", "zz/y", "/a/x", "/a", "/a/s/z", "/a-b/y");
-            assertThat(names(Exports.contents(ExportAdapter.adapt(source, FileFormat.PROPERTIES, '/'))))
+            assertThat(names(Exports.contents(
+                            ExportAdapter.adapt(source, FileFormat.PROPERTIES, KeyNames.RELATIVE, '/'))))
                     .isSorted();
-            assertThat(ExportAdapter.adapt(source, FileFormat.YAML, '/').preview())
+            assertThat(ExportAdapter.adapt(source, FileFormat.YAML, KeyNames.RELATIVE, '/')
+                            .preview())
                     .isEqualTo("""
                     "!a": "v"
                     /k10: "v"

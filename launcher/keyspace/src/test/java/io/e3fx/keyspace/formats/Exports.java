@@ -25,7 +25,7 @@ final class Exports {
                 TreePath key = TreePath.of(directory.prefix().concat(entry.name()), separator);
                 source.entry(new KeyRow(key, Optional.of(entry.value()), Optional.empty(), entry.ttl(), 1, 1));
             }
-            return ExportLists.apply(ExportAdapter.adapt(source, format, separator));
+            return ExportLists.apply(ExportAdapter.adapt(source, format, KeyNames.RELATIVE, separator));
         }
     }
 
@@ -34,7 +34,7 @@ final class Exports {
         try (ExportSource source = ExportSource.below(prefix, separator)) {
             keys.forEach((key, value) -> source.entry(new KeyRow(
                     TreePath.of(key, separator), Optional.of(value), Optional.empty(), Optional.empty(), 1, 1)));
-            return ExportLists.apply(ExportAdapter.adapt(source, format, separator));
+            return ExportLists.apply(ExportAdapter.adapt(source, format, KeyNames.RELATIVE, separator));
         }
     }
 

@@ -24,7 +24,12 @@ final class Imports {
         Bytes prefix = naming.prefix(directory);
         Map<Bytes, Bytes> app = new TreeMap<>();
         add(
-                naming.wanted(KeyFiles.read(file, separator), prefix, naming.top(prefix), Instant.EPOCH)
+                naming.wanted(
+                                KeyFiles.read(file, separator),
+                                SourceDirectory.NONE,
+                                prefix,
+                                naming.top(prefix),
+                                Instant.EPOCH)
                         .subtree()
                         .entries(),
                 app);

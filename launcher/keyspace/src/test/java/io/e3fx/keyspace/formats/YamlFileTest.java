@@ -14,7 +14,7 @@ class YamlFileTest {
         StringWriter text = new StringWriter();
         try (Spool<FileEntry> entries = Export.newEntries()) {
             entries.add(Bytes.EMPTY, 0, new FileEntry(Bytes.of("a\177"), Bytes.of("b\u2028 c"), Optional.empty()));
-            YamlFile.write(entries, '/', text);
+            YamlFile.write(entries, "", '/', text);
         }
         assertThat(text).hasToString("\"a\\x7f\": \"b\\u2028 c\"\n");
     }

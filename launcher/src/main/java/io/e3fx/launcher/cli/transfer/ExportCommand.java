@@ -12,6 +12,7 @@ import io.e3fx.keyspace.formats.ExportAdapter;
 import io.e3fx.keyspace.formats.ExportLists;
 import io.e3fx.keyspace.formats.ExportSource;
 import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.KeyNames;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.SelectedKeys;
@@ -107,6 +108,11 @@ public final class ExportCommand implements Callable<Integer> {
     private String prefix = "";
 
     @Option(
+            names = "--full-names",
+            description = "Keep --prefix in the names of a JSON, YAML or CSV file, as the app does.")
+    private boolean writesFullNames;
+
+    @Option(
             names = "--format",
             paramLabel = "FORMAT",
             description = {
@@ -152,6 +158,9 @@ public final class ExportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
         FileFormat wanted = wantedFormat();
+        if (writesFullNames && !wanted.offersFullNames() && wanted != FileFormat.ETCDCTL) {
+            throw options.invalid("--full-names needs JSON, YAML or CSV");
+        }
         readKubernetesOptions(wanted);
         if (backup.isPresent()) {
             exportBackup(backup.get(), wanted);
@@ -302,9 +311,10 @@ public final class ExportCommand implements Callable<Integer> {
                             client.keys(), wanted.supportsTtl(), (keys, total) -> progress.show("Read", keys, total))
                     .orElse(0);
             progress.clear();
+            KeyNames names = writesFullNames ? KeyNames.FULL : KeyNames.RELATIVE;
             Export adapted = format.isEmpty() && wanted == FileFormat.NESTED_JSON
-                    ? ExportAdapter.adaptKeepingAllKeys(source, separator, FileFormat.FLAT_JSON)
-                    : ExportAdapter.adapt(source, wanted, separator);
+                    ? ExportAdapter.adaptKeepingAllKeys(source, names, separator, FileFormat.FLAT_JSON)
+                    : ExportAdapter.adapt(source, wanted, names, separator);
             try (Export export = avoidsLists ? adapted : ExportLists.apply(adapted)) {
                 write(export);
                 PrintStream messages =
@@ -318,7 +328,7 @@ public final class ExportCommand implements Callable<Integer> {
                         revision,
                         isPiped() ? "standard output" : file,
                         export.format().optionName()));
-                if (!start.isEmpty() && export.format() != FileFormat.ETCDCTL) {
+                if (!start.isEmpty() && !writesFullNames && export.format() != FileFormat.ETCDCTL) {
                     printImportPrefix();
                 }
             }
@@ -368,7 +378,7 @@ public final class ExportCommand implements Callable<Integer> {
     private void write(Export export) throws CommandFailure, IOException {
         export.losses().describe(ENGLISH).forEach(context::warn);
         boolean isLastResort = format.isEmpty() && !isPiped() && export.format() == FileFormat.ETCDCTL;
-        if (isLastResort && !prefix.isEmpty()) {
+        if (isLastResort && !prefix.isEmpty() && !writesFullNames) {
             context.warn("only etcdctl's JSON fits these keys, so the names are whole keys, not relative to --prefix");
         }
         // Renaming keys requires --partial, except for a .env file, where users expect keys to become variable names.

@@ -47,6 +47,9 @@ final class LeasesView extends BorderPane {
 
     private static final int MAX_PREVIEWED_KEYS = 5;
 
+    /** Leaves space for several keys when the details are below the table. */
+    private static final double MIN_DETAILS_HEIGHT = 220;
+
     private final Page page;
     private final Controls ui;
     private final LeasesViewModel model;
@@ -85,7 +88,9 @@ final class LeasesView extends BorderPane {
                 .atLeast(130);
         list.setShown(this::shown);
         setTop(header());
-        setCenter(Nodes.masterDetail(table, details(revoke, reveal), 0.75));
+        VBox details = details(revoke, reveal);
+        setCenter(Nodes.masterDetail(table, details, 0.75));
+        details.setMinHeight(MIN_DETAILS_HEIGHT);
         setBottom(note);
         setMinHeight(0);
 

@@ -35,8 +35,7 @@ class FindWindowTest extends KitWindow {
         type("t");
         driver.press(KeyCode.ENTER);
         driver.expect("the value", () -> driver.value().equals("port=2") && !driver.isInTree("/app/two"));
-        driver.expect(
-                "the focus", () -> driver.robot().lookup(".editor").query().isFocusWithin());
+        driver.expect("the focus", () -> driver.usable(".editor").orElseThrow().isFocusWithin());
         driver.choose(AppCommand.EDIT);
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type("new");

@@ -11,6 +11,7 @@ import io.e3fx.testkit.SentRequest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
@@ -52,6 +53,23 @@ class RedrawWindowTest extends EditorWindow {
         read.release();
         driver.settle();
         assertThat(shownText()).isEqualTo(json("c"));
+        assertThat(added).hasValueLessThanOrEqualTo(60);
+    }
+
+    @Test
+    void switchingBetweenDirectoryAndKeyAddsFewNodes() {
+        IntStream.range(0, 30).forEach(number -> put("/d/" + number, "value"));
+        driver.press(KeyCode.UP);
+        driver.expect("the table", () -> driver.count(".child-row") > 5);
+
+        AtomicInteger added = countAddedNodes();
+        driver.press(KeyCode.DOWN);
+        driver.expect("the key", () -> driver.isUsable("#lease") && driver.count("#directory-table") == 0);
+        assertThat(added).hasValueLessThanOrEqualTo(60);
+
+        added = countAddedNodes();
+        driver.press(KeyCode.UP);
+        driver.expect("the table", () -> driver.count(".child-row") > 5 && driver.count(".details") == 0);
         assertThat(added).hasValueLessThanOrEqualTo(60);
     }
 

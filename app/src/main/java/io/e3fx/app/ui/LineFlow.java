@@ -12,7 +12,6 @@ import javafx.css.StyleableProperty;
 import javafx.css.StyleablePropertyFactory;
 import javafx.geometry.Orientation;
 import javafx.scene.AccessibleAttribute;
-import javafx.scene.Node;
 import javafx.scene.control.ScrollBar;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
@@ -167,12 +166,7 @@ public abstract class LineFlow<C extends Region> extends Region {
 
     /** The visible cells; none while the list or one of its ancestors is hidden. */
     public final List<C> showingCells() {
-        for (Node node = this; node != null; node = node.getParent()) {
-            if (!node.isVisible()) {
-                return List.of();
-            }
-        }
-        return getScene() == null ? List.of() : cells();
+        return getScene() == null || Nodes.isHidden(this) ? List.of() : cells();
     }
 
     /** Marks only this list for layout, not its ancestors. */
@@ -207,8 +201,6 @@ public abstract class LineFlow<C extends Region> extends Region {
             C cell = newCell();
             cell.setManaged(false);
             cells.add(cell);
-            getChildren().add(cells.size() - 1, cell);
-            cell.applyCss();
         }
         // Assign cells by index modulo the cell count, so that a line keeps its cell while the list is scrolled.
         for (int index = first; index < first + cells.size(); index++) {
@@ -217,6 +209,7 @@ public abstract class LineFlow<C extends Region> extends Region {
             cell.setVisible(isShown);
             if (isShown) {
                 fill(cell, index);
+                attach(cell);
                 cell.resizeRelocate(0, Math.floor(index * lineHeight - top), Math.max(0, width), lineHeight);
             }
         }
@@ -249,6 +242,14 @@ public abstract class LineFlow<C extends Region> extends Region {
         top = top / lineHeight * next;
         lineHeight = next;
         requestLayout();
+    }
+
+    /** Adds a new cell below the scroll bar. It is filled first, so that JavaFX styles it only once. */
+    private void attach(C cell) {
+        if (cell.getParent() == null) {
+            getChildren().add(getChildren().size() - (bar.getParent() == null ? 0 : 1), cell);
+            cell.applyCss();
+        }
     }
 
     private double layoutBar() {

@@ -293,6 +293,11 @@ public final class Nodes {
         node.setManaged(isShown);
     }
 
+    /** Whether the node or one of its ancestors is invisible. */
+    public static boolean isHidden(Node node) {
+        return !node.isVisible() || (node.getParent() != null && isHidden(node.getParent()));
+    }
+
     /**
      * Whether the node is in a scene whose window is not minimized, and neither it nor an ancestor, such as the content
      * of a tab, is invisible.

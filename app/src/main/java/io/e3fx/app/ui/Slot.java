@@ -1,5 +1,6 @@
 package io.e3fx.app.ui;
 
+import java.util.List;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.scene.Node;
@@ -12,12 +13,24 @@ import javafx.scene.layout.StackPane;
 public final class Slot extends StackPane {
 
     private final Node main;
+    private final List<Node> frequent;
     private final ReadOnlyObjectWrapper<Node> shown;
 
-    public Slot(Node main) {
+    /**
+     * Creates a slot that shows its main node.
+     *
+     * @param frequent are added when they are first shown, and then only hidden until this slot leaves the scene
+     */
+    public Slot(Node main, Node... frequent) {
+        this.frequent = List.of(frequent);
         this.main = main;
         shown = new ReadOnlyObjectWrapper<>(main);
         getChildren().add(main);
+        sceneProperty().subscribe((_, scene) -> {
+            if (scene == null) {
+                getChildren().retainAll(main, shown.get());
+            }
+        });
     }
 
     public ReadOnlyObjectProperty<Node> shownProperty() {
@@ -32,11 +45,13 @@ public final class Slot extends StackPane {
         if (shows(node)) {
             return;
         }
-        if (!shows(main)) {
+        if (shows(main) || frequent.contains(shown.get())) {
+            Nodes.show(shown.get(), false);
+        } else {
             getChildren().remove(shown.get());
         }
-        Nodes.show(main, node.equals(main));
-        if (!node.equals(main)) {
+        Nodes.show(node, true);
+        if (!getChildren().contains(node)) {
             getChildren().addFirst(node);
         }
         shown.set(node);

@@ -37,7 +37,6 @@ import org.testfx.robot.Motion;
 import org.testfx.service.query.NodeQuery;
 import org.testfx.service.query.PointQuery;
 import org.testfx.service.query.impl.PointQueryBase;
-import org.testfx.util.NodeQueryUtils;
 import org.testfx.util.WaitForAsyncUtils;
 
 /**
@@ -318,7 +317,8 @@ public final class FxExtension extends ApplicationExtension implements Execution
     }
 
     private PointQuery visible(String query) {
-        return onFx(() -> point(lookup(query).match(NodeQueryUtils.isVisible()).<Node>query()));
+        return onFx(() ->
+                point(lookup(query).match((Node node) -> !Nodes.isHidden(node)).<Node>query()));
     }
 
     /**

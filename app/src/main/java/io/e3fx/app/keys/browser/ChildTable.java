@@ -7,6 +7,7 @@ import io.e3fx.app.keys.tree.LineId;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
 import io.e3fx.app.ui.LineFlow;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
 import java.time.InstantSource;
@@ -148,6 +149,10 @@ public final class ChildTable extends LineFlow<ChildRow> {
 
     @Override
     protected void fill(ChildRow row, int index) {
+        // JavaFX lays out hidden nodes too. The table is refreshed when it returns.
+        if (Nodes.isHidden(this)) {
+            return;
+        }
         TreeEntry listed = rows.get(index);
         // The preview of a directory is its key count.
         TreeEntry entry = keys.counts()

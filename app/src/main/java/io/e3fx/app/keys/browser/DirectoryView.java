@@ -260,13 +260,6 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     }
 
     private void refresh(TreePath directory) {
-        Children now = model.treeProperty()
-                .get()
-                .listed(directory)
-                .map(KeyTree.Directory::children)
-                .orElse(Children.none());
-        Optional<TreeRow> status = model.loader().status(directory);
-        summary.setText(now.isEmpty() ? "" : summary(directory, now, status));
         rows.update(isOnScreen.getValue());
         boolean isSorted = rows.status() == DirectoryTableViewModel.Status.SORTED;
         List<Object> order = List.of(directory, rows.order().filter(_ -> isSorted));
@@ -275,6 +268,19 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         if (isOnScreen.getValue() && rows.status() != DirectoryTableViewModel.Status.READING) {
             Optional.ofNullable(positions.remove(directory)).ifPresent(table::restore);
         }
+        if (isVisible()) {
+            showStatus(directory, isSorted);
+        }
+    }
+
+    private void showStatus(TreePath directory, boolean isSorted) {
+        Children now = model.treeProperty()
+                .get()
+                .listed(directory)
+                .map(KeyTree.Directory::children)
+                .orElse(Children.none());
+        Optional<TreeRow> status = model.loader().status(directory);
+        summary.setText(now.isEmpty() ? "" : summary(directory, now, status));
         columnHeader.update();
         sorting.setText(sortingText());
         Nodes.toggleStyleClass(

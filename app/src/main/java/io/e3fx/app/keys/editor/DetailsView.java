@@ -15,9 +15,11 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.event.ActionEvent;
 import javafx.event.Event;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -91,8 +93,6 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         size = addProperty("details.size", "size");
         noLease = addProperty("details.lease", "no-lease");
         pastLease = addProperty("details.lease", "past-lease");
-        content.getChildren().addAll(head, properties, ttl);
-        history.ifPresent(content.getChildren()::add);
         content.addEventFilter(ActionEvent.ACTION, this::ignoreIfOutdated);
         content.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
             if (press.getCode() == KeyCode.ENTER) {
@@ -105,6 +105,10 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         loading = new LoadingDelay(mailbox.scheduler(), this::update);
         subscriptions.add(loading::stop);
         show(Optional.empty(), false);
+        Nodes.addLazily(
+                content,
+                Stream.<Node>concat(Stream.of(head, properties, ttl), history.stream())
+                        .toArray(Node[]::new));
         subscriptions.add(model.stateProperty().subscribe(_ -> mailbox.post(this::update)));
     }
 

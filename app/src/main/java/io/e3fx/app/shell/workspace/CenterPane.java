@@ -82,7 +82,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
                 new WindowChanges(cluster.changes(), context.texts()));
         directory = new DirectoryView(
                 cluster.keys(), commands, columns, cluster.browsingProperty(), context.texts(), context.background());
-        content = new Slot(editor);
+        content = new Slot(editor, directory);
         setCenter(content);
         subscriptions.add(cluster.editor().stateProperty().subscribe(this::show));
         subscriptions.watch(cluster.keys().linesProperty(), _ -> {

@@ -49,17 +49,26 @@ final class KeysSplit extends SplitPane {
             Settings.Dividers dividers) {
         this.details = details;
         middle = new BorderPane(center);
-        getItems().addAll(tree, middle, details);
+        getItems().addAll(tree, middle);
         this.hasDetails = hasDetails;
         center.setMinWidth(MIN_CENTER_WIDTH);
-        details.setMinWidth(MIN_DETAILS_WIDTH);
         details.prefHeightProperty().bind(heightProperty().multiply(NARROW_DETAILS_SHARE));
         setResizableWithParent(tree, false);
         setResizableWithParent(details, false);
-        setDividerPositions(dividers.tree(), dividers.details());
+        setDividerPositions(dividers.tree());
+        detailsDivider = dividers.details();
         detailsShown.set(dividers.showsDetails());
         hasDetails.subscribe(_ -> showDetails());
         detailsShown.subscribe(_ -> showDetails());
+    }
+
+    @Override
+    protected void layoutChildren() {
+        super.layoutChildren();
+        getChildren().stream()
+                .filter(child -> child.getStyleClass().contains("split-pane-divider"))
+                .skip(1)
+                .forEach(divider -> divider.setVisible(details.isVisible()));
     }
 
     @Override
@@ -101,26 +110,35 @@ final class KeysSplit extends SplitPane {
         layout();
         double scale = wide.width() > 0 ? wide.width() / width : 1;
         detailsDivider = 1 - (1 - wide.details()) * scale;
-        setDividerPositions(isNarrow ? NARROW_TREE_WIDTH / width : wide.tree() * scale, detailsDivider);
+        placeDividers(isNarrow ? NARROW_TREE_WIDTH / width : wide.tree() * scale);
     }
 
+    /** Collapses a pane that is in the scene instead of removing it, so that JavaFX need not style it again. */
     private void showDetails() {
         double treeDivider = getDividerPositions()[0];
         detailsDivider = detailsDivider();
         boolean isShown = hasDetails.getValue() && detailsShown.get();
-        if (!isShown || folded.isPresent()) {
+        boolean isAttached = isShown || details.getScene() != null;
+        Nodes.show(details, isShown);
+        details.setMinWidth(isShown ? MIN_DETAILS_WIDTH : 0);
+        details.setMaxWidth(isShown ? USE_COMPUTED_SIZE : 0);
+        if (!isAttached || folded.isPresent()) {
             getItems().remove(details);
-            middle.setBottom(isShown ? details : null);
+            middle.setBottom(isAttached ? details : null);
         } else if (!getItems().contains(details)) {
             middle.setBottom(null);
             getItems().add(details);
         }
         Nodes.toggleStyleClass(details, "below", folded.isPresent());
-        setDividerPositions(treeDivider, detailsDivider);
+        placeDividers(treeDivider);
+    }
+
+    private void placeDividers(double treeDivider) {
+        setDividerPositions(treeDivider, details.isVisible() ? detailsDivider : 1);
     }
 
     /** The position of the Details pane's divider, which is remembered while that pane is hidden. */
     private double detailsDivider() {
-        return getDividers().size() > 1 ? getDividerPositions()[1] : detailsDivider;
+        return getDividers().size() > 1 && details.isVisible() ? getDividerPositions()[1] : detailsDivider;
     }
 }

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The directory that a file's full names come from, and that the destination of an import replaces. A file does not say
@@ -79,9 +81,29 @@ public record SourceDirectory(Bytes prefix, List<Bytes> choices) {
         if (shared.contains(top)) {
             return top;
         }
-        // A flat file does not show which directory was exported. Counterparts usually have the same depth.
-        int depth = directories(destination, separator).size();
-        return depth == 0 || depth > shared.size() ? shared.getLast() : shared.get(depth - 1);
+        if (isRoot(destination)) {
+            return shared.getLast();
+        }
+        // A flat file shows neither that it is an export, nor of which directory. Replacing too much of its names
+        // would overwrite unrelated keys.
+        if (hints.exportedWith().isEmpty()) {
+            return Bytes.EMPTY;
+        }
+        return shared.stream()
+                .filter(directory -> differInOneSegment(directory, destination, separator))
+                .findFirst()
+                .orElse(shared.getFirst());
+    }
+
+    private static boolean differInOneSegment(Bytes one, Bytes other, char separator) {
+        String boundary = Pattern.quote(String.valueOf(separator));
+        String[] left = one.toString().split(boundary, -1);
+        String[] right = other.toString().split(boundary, -1);
+        return left.length == right.length
+                && IntStream.range(0, left.length)
+                                .filter(i -> !left[i].equals(right[i]))
+                                .count()
+                        == 1;
     }
 
     /** The longest start of all names. A key with the name of the others' directory counts as inside it. */

@@ -29,6 +29,9 @@ class SourceDirectoryTest {
         "/, /staging, /production, / //odd /db/0 /db/1 /port",
         "/, /staging, /production, /db/host",
         "/, /env/staging, /env/production, /db/host /db/port",
+        "/, /staging, /env/production, /db/host /db/port",
+        "/, /staging/db, /production/db, /host /port",
+        "., env.staging, env.production, .db.host .db.port",
         "/, staging, production, /db/host /port",
         ":, env:staging, env:production, :db:host :port"
     })
@@ -58,7 +61,7 @@ class SourceDirectoryTest {
                             keys(file, from, separator, RECEIVED)))
                     .as("%s", format)
                     .allMatch(original::equals);
-            assertThat(keys(file, to, separator, from.startsWith("/") ? RECEIVED : REMEMBERED))
+            assertThat(keys(file, to, separator, from.startsWith("/") && format.isTree() ? RECEIVED : REMEMBERED))
                     .as("%s", format)
                     .isEqualTo(moved);
         }
@@ -75,7 +78,8 @@ class SourceDirectoryTest {
                 "a.yaml | /env/staging: {host: 1} | /live | /live/host",
                 "a.json | {\"//db/host\": 1} | /app | /app//db/host",
                 "a.json | {\"/a/x\": 1, \"/b/x\": 1} | /app | /app/a/x /app/b/x",
-                "a.json | {\"/a\": 1, \"/a/x\": 1} | /app | /app /app/x"
+                "a.json | {\"/a\": 1, \"/a/x\": 1} | /app | /app/a /app/a/x",
+                "a.json | {\"/db/host\": 1, \"/db/port\": 1} | /app | /app/db/host /app/db/port"
             })
     void replacesOnlyWhatLooksLikeAnExportedDirectory(String name, String text, String destination, String expected)
             throws Exception {

@@ -129,6 +129,7 @@ class EverydayTasksTest extends EditorWindow {
         put("/app/routes", routes.formatted(60, 5));
         driver.click("#editor-notice");
         driver.click("#merge");
+        driver.expect("the focus on Use result", () -> driver.hasFocus("#use-merged"));
         driver.click("#use-merged");
         driver.expect(
                 "only my change", () -> driver.isUsable("#difference") && driver.shows("1 line added, 1 removed"));

@@ -8,6 +8,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.client.tree.TreePath;
 import java.util.function.Predicate;
+import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
@@ -69,6 +70,7 @@ final class SearchStatus extends VBox {
                 link("values", this::offersValues, form::searchValues),
                 Nodes.spacer(),
                 link("stop", now -> now.state() instanceof State.Running, model::stop));
+        setMargin(bookmarkButton, new Insets(2, 0, 6, 0));
         getChildren().addAll(bookmarkButton, fixed, status, next);
     }
 

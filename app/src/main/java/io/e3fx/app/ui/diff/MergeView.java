@@ -166,9 +166,17 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         resultView.requestFocus();
     }
 
-    /** Focuses the first resolution button. */
+    /** Focuses the next step: the first resolution, or Use result if there are no conflicts. */
     public void focus() {
-        resolutionButtons.getOrDefault(Resolution.MINE, new ToggleButton()).requestFocus();
+        if (getCenter() == working) {
+            requestFocus();
+        } else if (parts.getItems().contains(conflict)) {
+            // The panes add their content to the scene only once they have a skin.
+            applyCss();
+            Objects.requireNonNull(resolutionButtons.get(Resolution.MINE)).requestFocus();
+        } else {
+            useMerged.requestFocus();
+        }
     }
 
     @Override
@@ -244,6 +252,9 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         mark(text.ranges(), ready.current());
         if (hasConflicts) {
             show(text.ranges().get(ready.current()));
+        }
+        if (Nodes.isFocusOwner(this)) {
+            focus();
         }
     }
 

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -32,17 +32,21 @@ import java.util.stream.Collectors;
  * so it is rejected if the peers know that it has run before. A member that joins an existing cluster also learns its
  * ID. Error messages begin like etcd's.
  *
- * @param fetch fetches the cluster info from the given peers, with a timeout per peer
+ * @param fetch fetches the cluster info from the given peers
+ * @param fetchWithRetries does the same, but retries while the peers are too slow to respond
  */
-record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> fetch) {
+record Bootstrap(Function<Collection<MemberUrl>, List<ClusterInfo>> fetch, Function<Collection<MemberUrl>, List<ClusterInfo>> fetchWithRetries) {
     /**
      * How long to wait for a peer's response, as in etcd. A stopped peer causes no wait, because connecting to it fails
      * immediately.
      */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+    /** How long a joining member retries. The launcher waits equally long for an added member to start. */
+    private static final Duration JOIN_DEADLINE = Duration.ofSeconds(90);
+
     static Bootstrap overTheNetwork(StartupRequests requests) {
-        return new Bootstrap(requests::fetchClusterInfo);
+        return new Bootstrap(peers -> requests.fetchClusterInfo(peers, TIMEOUT), peers -> requests.awaitClusterInfo(peers, TIMEOUT, JOIN_DEADLINE));
     }
 
     /**
@@ -61,7 +65,7 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
                 .toList();
         Set<String> ownAddresses = addresses(
                 initialMembership.member(id).map(ClusterMember::peerUrls).orElse(List.of()));
-        for (ClusterInfo info : fetch.apply(others, TIMEOUT)) {
+        for (ClusterInfo info : fetch.apply(others)) {
             if (info.membership().clusterId().equals(initialMembership.clusterId())) {
                 checkSameOrigin(info, identity);
                 checkIsNew(info, id);
@@ -115,7 +119,7 @@ record Bootstrap(BiFunction<Collection<MemberUrl>, Duration, List<ClusterInfo>> 
                 .filter(member -> !member.getKey().equals(name))
                 .flatMap(member -> member.getValue().stream())
                 .toList();
-        ClusterInfo newest = fetch.apply(others, TIMEOUT).stream()
+        ClusterInfo newest = fetchWithRetries.apply(others).stream()
                 .max(Comparator.comparingLong(ClusterInfo::raftIndex))
                 .orElseThrow(
                         () -> new IOException("cannot fetch cluster info from peer urls: could not retrieve cluster"

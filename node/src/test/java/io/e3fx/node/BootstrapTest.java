@@ -16,6 +16,7 @@ import io.e3fx.node.storage.DataFolder;
 import io.e3fx.node.storage.Identity;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,10 +40,12 @@ class BootstrapTest {
 
     private final List<MemberUrl> requested = new ArrayList<>();
     private List<ClusterInfo> responses = List.of();
-    private final Bootstrap bootstrap = new Bootstrap((urls, timeout) -> {
+    private final Bootstrap bootstrap = new Bootstrap(this::fetch, this::fetch);
+
+    private List<ClusterInfo> fetch(Collection<MemberUrl> urls) {
         requested.addAll(urls);
         return responses;
-    });
+    }
 
     @Test
     void addedMemberLearnsItsId() throws Exception {

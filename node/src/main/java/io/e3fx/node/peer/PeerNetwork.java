@@ -7,8 +7,11 @@ import io.e3fx.node.faults.Direction;
 import io.e3fx.node.faults.Faults;
 import io.e3fx.node.tls.PeerTls;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -43,6 +46,8 @@ public final class PeerNetwork implements AutoCloseable {
     private final Set<MemberId> incompatibleMembers = ConcurrentHashMap.newKeySet();
 
     private final Set<MemberUrl> incompatibleUrls = ConcurrentHashMap.newKeySet();
+
+    private final Set<MemberUrl> rejectedUrls = ConcurrentHashMap.newKeySet();
 
     private volatile boolean isClosed;
 
@@ -105,6 +110,19 @@ public final class PeerNetwork implements AutoCloseable {
         return incompatibleUrls.contains(url);
     }
 
+    /** Whether either side has rejected a handshake at this URL, for example because of a certificate. */
+    public boolean wasRejected(MemberUrl url) {
+        return rejectedUrls.contains(url);
+    }
+
+    /**
+     * Whether an attempt that has just failed lasted long enough for either side's timeout. The exception does not show
+     * this: a peer's timeout and its rejection of our certificate can both arrive as a broken connection.
+     */
+    public static boolean mayHaveTimedOut(long startNanos) {
+        return System.nanoTime() - startNanos >= PeerSockets.TIMEOUT.toNanos();
+    }
+
     /**
      * Reopens all connections to an unresponsive member. The old connections could be slow to recover, because after
      * prolonged packet loss TCP may retransmit only every two minutes.
@@ -138,10 +156,17 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     private PeerConnection dial(MemberUrl url) throws IOException {
+        long startNanos = System.nanoTime();
         try {
             return dial(List.of(url), 0);
         } catch (PeerSockets.OtherReleaseException e) {
             incompatibleUrls.add(url);
+            throw e;
+        } catch (IOException e) {
+            boolean isDown = e instanceof ConnectException || e instanceof NoRouteToHostException || e instanceof UnknownHostException;
+            if (!isDown && !mayHaveTimedOut(startNanos)) {
+                rejectedUrls.add(url);
+            }
             throw e;
         }
     }

@@ -32,7 +32,7 @@ final class PeerSockets {
     private static final long GREETING = 0x65336678_00000004L;
 
     /** The timeout for connecting and for the handshake. A busy member may need a second or two for the handshake. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private static final int BUFFER_BYTES = 1 << 18;
     private static final long NO_MEMBER = 0;

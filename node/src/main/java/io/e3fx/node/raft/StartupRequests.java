@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The requests that a member makes before it starts Raft. Each request is sent to all peers in parallel and blocks for
@@ -32,6 +34,8 @@ import java.util.function.Function;
  * quorum is impossible.
  */
 public final class StartupRequests {
+    private static final Logger LOG = LoggerFactory.getLogger(StartupRequests.class);
+
     private final PeerNetwork network;
 
     public StartupRequests(Optional<PeerTls> tls) {
@@ -50,6 +54,26 @@ public final class StartupRequests {
         List<Call> calls =
                 peers.stream().map(url -> new Call(url, Optional.empty())).toList();
         return callAll(calls, PeerCalls.CLUSTER_INFO, timeout, ClusterInfoCodec::decode);
+    }
+
+    /**
+     * Repeats {@link #fetchClusterInfo} while the peers are too slow to respond. The result is empty without a retry if
+     * a handshake is rejected or all peers are down.
+     *
+     * @param deadline the time after which no further attempt starts
+     */
+    public List<ClusterInfo> awaitClusterInfo(Collection<MemberUrl> peers, Duration timeout, Duration deadline) {
+        long endNanos = System.nanoTime() + deadline.toNanos();
+        do {
+            long startNanos = System.nanoTime();
+            List<ClusterInfo> infos = fetchClusterInfo(peers, timeout);
+            boolean hasTimedOut = infos.isEmpty() && PeerNetwork.mayHaveTimedOut(startNanos);
+            if (!hasTimedOut || peers.stream().anyMatch(network::wasRejected)) {
+                return infos;
+            }
+            LOG.warn("no peer responded in time: peers={}", peers);
+        } while (System.nanoTime() - endNanos < 0 && !Thread.currentThread().isInterrupted());
+        return List.of();
     }
 
     /**

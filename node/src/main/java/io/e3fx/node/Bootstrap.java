@@ -35,7 +35,9 @@ import java.util.stream.Collectors;
  * @param fetch fetches the cluster info from the given peers
  * @param fetchWithRetries does the same, but retries while the peers are too slow to respond
  */
-record Bootstrap(Function<Collection<MemberUrl>, List<ClusterInfo>> fetch, Function<Collection<MemberUrl>, List<ClusterInfo>> fetchWithRetries) {
+record Bootstrap(
+        Function<Collection<MemberUrl>, List<ClusterInfo>> fetch,
+        Function<Collection<MemberUrl>, List<ClusterInfo>> fetchWithRetries) {
     /**
      * How long to wait for a peer's response, as in etcd. A stopped peer causes no wait, because connecting to it fails
      * immediately.
@@ -46,7 +48,9 @@ record Bootstrap(Function<Collection<MemberUrl>, List<ClusterInfo>> fetch, Funct
     private static final Duration JOIN_DEADLINE = Duration.ofSeconds(90);
 
     static Bootstrap overTheNetwork(StartupRequests requests) {
-        return new Bootstrap(peers -> requests.fetchClusterInfo(peers, TIMEOUT), peers -> requests.awaitClusterInfo(peers, TIMEOUT, JOIN_DEADLINE));
+        return new Bootstrap(
+                peers -> requests.fetchClusterInfo(peers, TIMEOUT),
+                peers -> requests.awaitClusterInfo(peers, TIMEOUT, JOIN_DEADLINE));
     }
 
     /**

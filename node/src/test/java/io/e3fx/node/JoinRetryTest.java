@@ -57,7 +57,8 @@ final class JoinRetryTest {
     void retriesTimedOutHandshakeWhileAnotherPeerIsDown() throws Exception {
         try (PeerServer server = server("ec", RaftCluster.freeUrl().port())) {
             server.start();
-            Thread.ofVirtual().start(() -> relayAllButFirstConnection(server.address().getPort()));
+            Thread.ofVirtual()
+                    .start(() -> relayAllButFirstConnection(server.address().getPort()));
             assertThat(join("rsa").memberId()).isEqualTo(members.id("new"));
         }
     }
@@ -80,7 +81,8 @@ final class JoinRetryTest {
     @Test
     void stopsRetryingAtDeadline() throws Exception {
         StartupRequests requests = new StartupRequests(tls("ec"));
-        assertThat(requests.awaitClusterInfo(urls(slowPeer.getLocalPort()), Duration.ofSeconds(10), Duration.ZERO)).isEmpty();
+        assertThat(requests.awaitClusterInfo(urls(slowPeer.getLocalPort()), Duration.ofSeconds(10), Duration.ZERO))
+                .isEmpty();
     }
 
     private Identity join(String certificate) throws IOException {

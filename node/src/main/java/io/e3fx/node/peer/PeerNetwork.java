@@ -163,7 +163,9 @@ public final class PeerNetwork implements AutoCloseable {
             incompatibleUrls.add(url);
             throw e;
         } catch (IOException e) {
-            boolean isDown = e instanceof ConnectException || e instanceof NoRouteToHostException || e instanceof UnknownHostException;
+            boolean isDown = e instanceof ConnectException
+                    || e instanceof NoRouteToHostException
+                    || e instanceof UnknownHostException;
             if (!isDown && !mayHaveTimedOut(startNanos)) {
                 rejectedUrls.add(url);
             }

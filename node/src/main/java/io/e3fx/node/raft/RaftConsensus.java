@@ -228,7 +228,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                                 limits.messageBytes(),
                                 trackingLeader(new PeerCallHandler(handlerParts, follower)))),
                 PeerTransport.Parts.class);
-        RatisMeters.ofThisProcess().register(self, measurements);
+        RatisMeters.ofThisProcess().register(self, measurements, this::guardElection);
         RaftProperties properties = RatisProperties.of(settings, limits);
         if (FirstElection.isFirst(self, known.clusterInfo())) {
             FirstElection.campaignImmediately(properties);
@@ -241,6 +241,15 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 .setProperties(properties)
                 .setParameters(parameters)
                 .build();
+    }
+
+    private void guardElection() {
+        try {
+            ElectionGuard.install(division());
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            terminationListener.failed("cannot start an election", e);
+            throw new IllegalStateException("an unguarded election must not run", e);
+        }
     }
 
     private PeerServer.Service trackingLeader(PeerCallHandler handler) {

@@ -16,6 +16,7 @@ import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.metrics.MetricRegistryInfo;
 import org.apache.ratis.metrics.RatisMetricRegistry;
 import org.apache.ratis.metrics.Timekeeper;
+import org.apache.ratis.server.metrics.LeaderElectionMetrics;
 import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.util.TimeDuration;
 
@@ -23,20 +24,29 @@ import org.apache.ratis.util.TimeDuration;
  * Replaces Ratis's metrics implementation. It forwards the few metrics that {@link Measurements} needs, and discards
  * hundreds of others. Ratis loads only one instance per process, so that instance routes each metric by member ID.
  * Thread-safe.
+ *
+ * <p>{@link ElectionGuard} depends on this class: the election timer is the only callback that Ratis makes on an
+ * election's thread before its first step.
  */
 public final class RatisMeters extends MetricRegistries {
     private static final Timekeeper NOT_TIMED = () -> () -> 0;
     private static final LongCounter NOT_COUNTED = new NoOpCounter();
 
-    private final Map<String, Measurements> byMember = new ConcurrentHashMap<>();
+    private final Map<String, Listener> byMember = new ConcurrentHashMap<>();
+
+    private record Listener(Measurements measurements, Runnable beforeElection) {}
 
     static RatisMeters ofThisProcess() {
         return (RatisMeters) MetricRegistries.global();
     }
 
-    /** Starts forwarding a member's measurements. Must be called before its Ratis server is built. */
-    void register(MemberId member, Measurements measurements) {
-        byMember.put(member.text(), measurements);
+    /**
+     * Starts forwarding a member's measurements. Must be called before its Ratis server is built.
+     *
+     * @param beforeElection runs first on each election thread; an exception ends the election
+     */
+    void register(MemberId member, Measurements measurements, Runnable beforeElection) {
+        byMember.put(member.text(), new Listener(measurements, beforeElection));
     }
 
     void unregister(MemberId member) {
@@ -47,8 +57,8 @@ public final class RatisMeters extends MetricRegistries {
     public RatisMetricRegistry create(MetricRegistryInfo info) {
         String server = info.getPrefix();
         int group = server.indexOf('@');
-        Measurements listener = byMember.get(group < 0 ? server : server.substring(0, group));
-        return listener == null ? new NoOpRegistry(info) : new SyncTimeRegistry(info, listener);
+        Listener listener = byMember.get(group < 0 ? server : server.substring(0, group));
+        return listener == null ? new NoOpRegistry(info) : new MemberRegistry(info, listener);
     }
 
     /** Always returns empty, because registries are not stored. */
@@ -125,25 +135,34 @@ public final class RatisMeters extends MetricRegistries {
         }
     }
 
-    /** Measures the duration of log fsyncs. */
-    private static final class SyncTimeRegistry extends NoOpRegistry {
-        private final Measurements measurements;
+    /** Measures the duration of log fsyncs, and reports the start of each election. */
+    private static final class MemberRegistry extends NoOpRegistry {
+        private final Listener listener;
 
-        SyncTimeRegistry(MetricRegistryInfo info, Measurements measurements) {
+        MemberRegistry(MetricRegistryInfo info, Listener listener) {
             super(info);
-            this.measurements = measurements;
+            this.listener = listener;
         }
 
         @Override
         public Timekeeper timer(String name) {
-            return name.equals(SegmentedRaftLogMetrics.RAFT_LOG_SYNC_TIME) ? this::stopwatch : NOT_TIMED;
+            return switch (name) {
+                case SegmentedRaftLogMetrics.RAFT_LOG_SYNC_TIME -> this::stopwatch;
+                case LeaderElectionMetrics.LEADER_ELECTION_TIME_TAKEN -> this::reportElection;
+                default -> NOT_TIMED;
+            };
+        }
+
+        private Timekeeper.Context reportElection() {
+            listener.beforeElection().run();
+            return NOT_TIMED.time();
         }
 
         private Timekeeper.Context stopwatch() {
             long startNanos = System.nanoTime();
             return () -> {
                 long nanos = System.nanoTime() - startNanos;
-                measurements.logSynced(Duration.ofNanos(nanos));
+                listener.measurements().logSynced(Duration.ofNanos(nanos));
                 return nanos;
             };
         }

@@ -23,7 +23,7 @@ class StartAdviceIT {
 
     @AfterEach
     void stopMembers() {
-        for (String name : List.of("default", "copy", "other")) {
+        for (String name : List.of("default", "copy", "later", "other")) {
             var _ = CommandRun.of(home, "down", name);
         }
     }
@@ -48,8 +48,13 @@ class StartAdviceIT {
                             .err())
                     .contains("--user", "--auth");
             run(etcdctl + (port + 20) + " --user root:plum get a");
-            run("up copy -d --auth");
-            assertThat(run("du -c copy").err()).isEmpty();
+
+            // An 'up' in this process would stay the cluster's owner.
+            CommandRun first = CommandProcess.run(home, "up", "later", "-d", "-m1", "-p" + (port + 40), "--from", backup);
+            assertThat(first.status()).as("%s", first).isZero();
+            run("up later -d --auth");
+            assertThat(run("du -c later").err()).isEmpty();
+
             assertThat(run("up other --auth -d -m 1 -p " + (port + 30), "--from", backup)
                             .err())
                     .isEmpty();

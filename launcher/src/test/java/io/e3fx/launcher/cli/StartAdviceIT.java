@@ -50,7 +50,8 @@ class StartAdviceIT {
             run(etcdctl + (port + 20) + " --user root:plum get a");
 
             // An 'up' in this process would stay the cluster's owner.
-            CommandRun first = CommandProcess.run(home, "up", "later", "-d", "-m1", "-p" + (port + 40), "--from", backup);
+            CommandRun first =
+                    CommandProcess.run(home, "up", "later", "-d", "-m1", "-p" + (port + 40), "--from", backup);
             assertThat(first.status()).as("%s", first).isZero();
             run("up later -d --auth");
             assertThat(run("du -c later").err()).isEmpty();

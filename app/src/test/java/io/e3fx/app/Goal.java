@@ -14,7 +14,7 @@ public enum Goal {
     TREE_LOADING_STALL(290, "stall while only the tree loads up to a million keys, in steps"),
     TREE_STALL(100, "stall of that tree while scrolling, selecting or at 1,000 events/s, in steps"),
     FIRST_TAB_STALL(1100, "stall while the first cluster tab opens, in steps"),
-    WINDOW_LOADING_STALL(550, "stall while the app loads 100,000 keys, in steps"),
+    WINDOW_LOADING_STALL(350, "stall while the app loads 100,000 keys, in steps"),
     WINDOW_SCROLLING_STALL(60, "stall while scrolling through those keys, in steps"),
     WINDOW_EVENTS_STALL(160, "stall of the app at up to 1,000 events/s, in steps"),
     ACTIVITY_STALL(100, "stall of the Activity page at 5,000 events/s, in steps"),

@@ -134,10 +134,10 @@ final class ResponseBuffer extends InputStream implements Response.AsyncContentL
         return count;
     }
 
-    /** Returns false at the end of the response. */
+    /** Returns false at the end of the response. Keeps the interrupt status, by which callers recognize a cancellation. */
     private synchronized boolean awaitContent() throws IOException {
         // A reader that is slower than the server never waits, but must be cancellable too.
-        if (!isComplete && Thread.interrupted()) {
+        if (!isComplete && Thread.currentThread().isInterrupted()) {
             throw new InterruptedIOException();
         }
         while (unread.isEmpty()) {
@@ -153,6 +153,7 @@ final class ResponseBuffer extends InputStream implements Response.AsyncContentL
             try {
                 wait();
             } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
                 throw new InterruptedIOException();
             }
         }

@@ -56,8 +56,6 @@ if errorlevel 1 (
 if not exist "%_E3FX_RUNS%" mkdir "%_E3FX_RUNS%"
 if exist "%_E3FX_RUNS%\current" (echo Building e3fx ^(sources changed^)... 1>&2) else (echo Building e3fx ^(first time, a few minutes^)... 1>&2)
 type nul > "%_E3FX_RUNS%\begun"
-rem Removes stale jars, which may have other versions.
-for %%D in (node\target\lib launcher\target\lib app\target\lib app\target\javafx packaging\target\e3fx) do if exist "%_E3FX_ROOT%\%%D" rmdir /s /q "%_E3FX_ROOT%\%%D"
 set "JAVA_HOME=%_E3FX_JDK%"
 call mvn -B -f "%_E3FX_ROOT%\pom.xml" -Dmaven.test.skip=true package 1>&2
 if errorlevel 1 (

@@ -323,6 +323,39 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <!-- These directories are class paths. Copying alone would leave the jars of earlier versions in them. -->
+          <execution>
+            <id>old-generator-input</id>
+            <phase>validate</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets><fileset><directory>${project.build.directory}/generator-input</directory></fileset></filesets>
+            </configuration>
+          </execution>
+          <execution>
+            <id>old-jars</id>
+            <phase>prepare-package</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/lib</directory>
+                  <!-- If the module's own jar were always new, the modules that depend on it would always be recompiled. -->
+                  <excludes><exclude>${project.build.finalName}.jar</exclude></excludes>
+                </fileset>
+                <fileset><directory>${project.build.directory}/javafx</directory></fileset>
+                <fileset><directory>${project.build.directory}/e3fx</directory></fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>

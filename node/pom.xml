@@ -70,6 +70,8 @@
             <id>default-jar</id>
             <configuration>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <!-- The manifest lists the libraries, whose versions can change while the classes do not. -->
+              <forceCreation>true</forceCreation>
               <!-- Members start with -jar, which fixes the class path order, as the AOT cache requires. -->
               <archive>
                 <manifest>

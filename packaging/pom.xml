@@ -39,7 +39,6 @@
             <goals><goal>copy-resources</goal></goals>
             <configuration>
               <outputDirectory>${layout}/node</outputDirectory>
-              <overwrite>true</overwrite>
               <resources><resource><directory>${project.basedir}/../node/target/lib</directory><includes><include>*.jar</include><include>jvm.options</include></includes></resource></resources>
             </configuration>
           </execution>
@@ -49,7 +48,6 @@
             <goals><goal>copy-resources</goal></goals>
             <configuration>
               <outputDirectory>${layout}/app</outputDirectory>
-              <overwrite>true</overwrite>
               <resources><resource><directory>${project.basedir}/../app/target/lib</directory></resource></resources>
             </configuration>
           </execution>
@@ -59,7 +57,6 @@
             <goals><goal>copy-resources</goal></goals>
             <configuration>
               <outputDirectory>${layout}/javafx</outputDirectory>
-              <overwrite>true</overwrite>
               <resources><resource><directory>${project.basedir}/../app/target/javafx</directory></resource></resources>
             </configuration>
           </execution>
@@ -121,6 +118,7 @@
                     <fileset><directory>${project.build.directory}/image-input</directory></fileset>
                     <fileset><directory>${project.build.directory}/image-content</directory></fileset>
                     <fileset><directory>${project.build.directory}/javafx-modules</directory></fileset>
+                    <fileset><directory>${project.build.directory}/portable-javafx</directory></fileset>
                     <fileset><directory>${project.build.directory}/packages</directory></fileset>
                   </filesets>
                 </configuration>

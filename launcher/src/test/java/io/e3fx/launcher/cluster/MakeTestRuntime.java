@@ -59,14 +59,21 @@ public final class MakeTestRuntime {
         System.exit(0);
     }
 
+    /** Keeps unchanged jars, because the AOT cache's name depends on their modification times. */
     private static void copyJars(Path from, Path to) throws IOException {
         try (DirectoryStream<Path> old = Files.newDirectoryStream(to, "*.jar");
                 DirectoryStream<Path> jars = Files.newDirectoryStream(from, "*.jar")) {
             for (Path jar : old) {
-                Files.delete(jar);
+                Path packaged = from.resolve(jar.getFileName());
+                if (Files.notExists(packaged) || Files.mismatch(jar, packaged) >= 0) {
+                    Files.delete(jar);
+                }
             }
             for (Path jar : jars) {
-                Files.copy(jar, to.resolve(jar.getFileName()), COPY_ATTRIBUTES);
+                Path copy = to.resolve(jar.getFileName());
+                if (Files.notExists(copy)) {
+                    Files.copy(jar, copy, COPY_ATTRIBUTES);
+                }
             }
         }
     }

@@ -12,6 +12,8 @@ call :fresh <nul
 if errorlevel 1 call :build <nul
 if errorlevel 1 exit /b 1
 for /f "usebackq" %%I in ("%_E3FX_RUNS%\current") do call :use %%I
+set "_E3FX_PREVIOUS="
+if exist "%_E3FX_BUILD%\caches" if not exist "%_E3FX_CACHES%\trained" call :make_caches <nul
 "%_E3FX_ROOT%\packaging\start.cmd" %*
 
 rem Outside a subroutine, cmd reports the wrong folder if the script's name was quoted and found in the PATH.
@@ -25,6 +27,7 @@ rem Selects the build with the given ID.
 set "_E3FX_BUILD=%_E3FX_RUNS%\%1"
 set "_E3FX_LIB=%_E3FX_BUILD%\lib"
 set "_E3FX_JAVAFX=%_E3FX_LIB%\javafx"
+set "_E3FX_CACHES=%_E3FX_BUILD%\caches\%_E3FX_JAVA_VERSION%"
 exit /b 0
 
 rem Succeeds if no source file is newer than the latest build.
@@ -33,16 +36,16 @@ if not exist "%_E3FX_RUNS%\current" exit /b 1
 powershell -NoProfile -ExecutionPolicy Bypass -Command "$r=$env:_E3FX_ROOT; $t=(Get-Item \"$env:_E3FX_RUNS\current\").LastWriteTimeUtc; $roots=@(\"$r\pom.xml\",\"$r\.mvn\")+((@(Get-ChildItem $r -Directory) + (Get-Item \"$r\node\base\",\"$r\launcher\client\",\"$r\launcher\keyspace\",\"$r\node\messages\",\"$r\node\snapshot\")) | ForEach-Object { \"$($_.FullName)\pom.xml\"; \"$($_.FullName)\src\" } | Where-Object { Test-Path $_ }); $n=Get-ChildItem $roots -Recurse -File | Where-Object { $_.FullName -notmatch '\\src\\test\\' -and $_.LastWriteTimeUtc -gt $t } | Select-Object -First 1; if ($n) { exit 1 } else { exit 0 }"
 exit /b %ERRORLEVEL%
 
-rem Trains the AOT caches that cannot be copied from the previous build.
-rem Everything also runs without its AOT cache, so a failed training does not fail the build.
+rem Trains this JDK's AOT caches, unless they can be copied from the previous build.
+rem Everything also runs without its AOT cache, so a failed training neither fails the build nor is repeated.
 :make_caches
->&2 echo   creating AOT caches for faster startup ^(E3FX_AOT=off skips this^)
-set "_E3FX_BUILD="
-if exist "%_E3FX_RUNS%\current" for /f "usebackq" %%I in ("%_E3FX_RUNS%\current") do call :use %%I
-set "_E3FX_PREVIOUS=%_E3FX_BUILD%"
-call :use %ID%
-"%_E3FX_JDK%\bin\java.exe" -XX:TieredStopAtLevel=1 -cp "%_E3FX_LIB%\app\*" "-De3fx.node.lib=%_E3FX_LIB%\node" "-De3fx.javafx=%_E3FX_JAVAFX%" "-De3fx.previous.build=%_E3FX_PREVIOUS%" io.e3fx.launcher.cli.MakeCaches >"%_E3FX_RUNS%\training.log" 2>&1
+if "%E3FX_AOT%"=="off" exit /b 0
+mkdir "%_E3FX_CACHES%" 2>nul
+if not exist "%_E3FX_CACHES%" exit /b 0
+>&2 echo Creating AOT caches for this JDK ^(once; E3FX_AOT=off skips this^)...
+"%_E3FX_JDK%\bin\java.exe" -XX:TieredStopAtLevel=1 -cp "%_E3FX_LIB%\app\*" "-De3fx.node.lib=%_E3FX_LIB%\node" "-De3fx.cache=%_E3FX_CACHES%" "-De3fx.javafx=%_E3FX_JAVAFX%" "-De3fx.previous.build=%_E3FX_PREVIOUS%" io.e3fx.launcher.cli.MakeCaches >"%_E3FX_RUNS%\training.log" 2>&1
 if errorlevel 1 >&2 echo   e3fx will start more slowly: see "%_E3FX_RUNS%\training.log"
+type nul > "%_E3FX_CACHES%\trained"
 exit /b 0
 
 rem Each build runs from its own directory, so a rebuild never overwrites jars that are in use.
@@ -68,7 +71,11 @@ if errorlevel 1 (
   echo e3fx: cannot copy the build to "%_E3FX_RUNS%\%ID%" 1>&2
   exit /b 1
 )
-if not "%E3FX_AOT%"=="off" call :make_caches
+set "_E3FX_BUILD="
+if exist "%_E3FX_RUNS%\current" for /f "usebackq" %%I in ("%_E3FX_RUNS%\current") do call :use %%I
+set "_E3FX_PREVIOUS=%_E3FX_BUILD%"
+call :use %ID%
+call :make_caches
 > "%_E3FX_RUNS%\current" echo %ID%
 powershell -NoProfile -Command "(Get-Item \"$env:_E3FX_RUNS\current\").LastWriteTimeUtc=(Get-Item \"$env:_E3FX_RUNS\begun\").LastWriteTimeUtc"
 rem Removes older builds, except those that "e3fx eject" printed. Windows does not rename a folder whose jars are in use.

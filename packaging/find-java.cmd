@@ -1,6 +1,6 @@
 @echo off
 rem Sets _E3FX_JDK to the first Java installation that is new enough and has the given tool (java or javac),
-rem and _E3FX_JAVA_VERSION to its version.
+rem and _E3FX_JAVA_VERSION to its version and the size of its modules, which tells the builds of one version apart.
 set "_E3FX_WANTED=25"
 set "_E3FX_TOOL=%~1"
 set "_E3FX_JDK="
@@ -40,4 +40,5 @@ set "_E3FX_JAVA_VERSION=%_E3FX_JAVA_VERSION:"=%"
 for /f "delims=.-+" %%M in ("%_E3FX_JAVA_VERSION%") do set "_E3FX_MAJOR=%%M"
 if %_E3FX_MAJOR% LSS %_E3FX_WANTED% exit /b 0
 for %%D in ("%_E3FX_CANDIDATE%") do set "_E3FX_JDK=%%~fD"
+for %%F in ("%_E3FX_JDK%\lib\modules") do set "_E3FX_JAVA_VERSION=%_E3FX_JAVA_VERSION%-%%~zF"
 exit /b 0

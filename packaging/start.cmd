@@ -1,15 +1,14 @@
 @echo off
 rem Starts the program that the first argument selects, like start.sh. Each e3fx.cmd sets these variables:
 rem   _E3FX_JDK           the Java installation
-rem   _E3FX_JAVA_VERSION  its version, or "bundled"
+rem   _E3FX_JAVA_VERSION  identifies its build, or is "bundled"
 rem   _E3FX_LIB           the directory that contains app and node
 rem   _E3FX_JAVAFX        the JavaFX jars, unless the runtime includes them
 rem   _E3FX_BUILD         the build's directory, when run from source
 rem It then continues here without "call", which would alter percent signs and carets in the arguments.
 rem Variables have a prefix because the command of "e3fx run" inherits them.
 set "_E3FX_USER_CACHES="
-set "_E3FX_APP_CACHES=%_E3FX_LIB%\app"
-set "_E3FX_NODE_CACHES=%_E3FX_LIB%\node"
+if defined _E3FX_BUILD set "_E3FX_USER_CACHES=%_E3FX_BUILD%\caches\%_E3FX_JAVA_VERSION%"
 if not defined _E3FX_BUILD if defined LOCALAPPDATA call :use_user_caches
 set "_E3FX_REST="
 if "%~1"=="" goto app
@@ -51,7 +50,7 @@ exit /b 1
 
 :node
 set "_E3FX_AOT="
-if exist "%_E3FX_NODE_CACHES%\node-*.aot" call :find_node_cache
+if defined _E3FX_USER_CACHES if exist "%_E3FX_USER_CACHES%\node-*.aot" call :find_node_cache
 pushd "%_E3FX_LIB%\node"
 for %%F in (node-*.jar) do set "_E3FX_JAR=%_E3FX_LIB%\node\%%F"
 popd
@@ -59,8 +58,8 @@ popd
 exit /b %ERRORLEVEL%
 
 :find_node_cache
-pushd "%_E3FX_NODE_CACHES%"
-for %%F in (node-*.aot) do set _E3FX_AOT="-XX:AOTCache=%_E3FX_NODE_CACHES%\%%F"
+pushd "%_E3FX_USER_CACHES%"
+for %%F in (node-*.aot) do set _E3FX_AOT="-XX:AOTCache=%_E3FX_USER_CACHES%\%%F"
 popd
 exit /b 0
 
@@ -68,7 +67,7 @@ rem Sets the JVM options of the given program, "command" or "window".
 :options
 set _E3FX_OPTIONS="@%_E3FX_LIB%\app\%1.options" -cp "%_E3FX_LIB%\app\*" "-De3fx.node.lib=%_E3FX_LIB%\node" "-De3fx.command=%_E3FX_SCRIPT%" "-De3fx.build=%_E3FX_BUILD%" "-De3fx.cache=%_E3FX_USER_CACHES%" "-De3fx.javafx=%_E3FX_JAVAFX%"
 rem The JVM would report an outdated cache on standard output, where scripts expect the command's result.
-if exist "%_E3FX_APP_CACHES%\%1.aot" set _E3FX_OPTIONS=%_E3FX_OPTIONS% "-Xlog:aot*=off,cds*=off" "-XX:AOTCache=%_E3FX_APP_CACHES%\%1.aot"
+if defined _E3FX_USER_CACHES if exist "%_E3FX_USER_CACHES%\%1.aot" set _E3FX_OPTIONS=%_E3FX_OPTIONS% "-Xlog:aot*=off,cds*=off" "-XX:AOTCache=%_E3FX_USER_CACHES%\%1.aot"
 exit /b 0
 
 rem Selects a directory for this build and runtime, which Java fills in the background.
@@ -77,6 +76,4 @@ for /f "usebackq" %%I in ("%_E3FX_LIB%\app\build-id") do set "_E3FX_ID=%%I"
 rem The short name, because Java cannot read options that are outside the ANSI code page.
 for %%D in ("%LOCALAPPDATA%") do set "_E3FX_USER_CACHES=%%~fsD"
 set "_E3FX_USER_CACHES=%_E3FX_USER_CACHES%\e3fx\cache\%_E3FX_ID%-%_E3FX_JAVA_VERSION%"
-set "_E3FX_APP_CACHES=%_E3FX_USER_CACHES%"
-set "_E3FX_NODE_CACHES=%_E3FX_USER_CACHES%"
 exit /b 0

@@ -59,6 +59,11 @@ find_java() {
     fail "$2 $wanted_java or newer is required, but none was found: install one (https://adoptium.net) or set JAVA_HOME"
 }
 
+# Prints what identifies the build of Java, which an AOT cache must match. An update may keep the path.
+describe_java() {
+    { cat "$java_home/release"; wc -c <"$java_home/lib/modules"; } 2>/dev/null
+}
+
 # use_user_caches SYSTEM RUNTIME: selects a directory for this build and runtime, which Java fills in the background.
 use_user_caches() {
     case $1:${XDG_CACHE_HOME:-} in

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 
 /**
  * A standalone program that creates three AOT caches: for members, for the command line and for the app. It stores them
- * beside the jars or in the {@link UserCaches}. If the system property {@code e3fx.previous.build} names the directory
- * of an earlier source build, the caches whose inputs are unchanged are copied from there instead.
+ * beside the jars or in the {@link UserCaches#configuredFolder}. If the system property {@code e3fx.previous.build}
+ * names the directory of an earlier source build, the caches whose inputs are unchanged are copied from there instead.
  */
 public final class MakeCaches {
     private static final String NODE = "node";
@@ -58,12 +58,12 @@ public final class MakeCaches {
 
     /**
      * Creates the caches, and exits with status 1 unless all were created. The arguments are passed on to
-     * {@link MakeNodeCache}, but only if the caches are stored beside the jars.
+     * {@link MakeNodeCache}, unless the training runs in the background.
      */
     public static void main(String[] args) throws IOException, InterruptedException, ClusterException {
         Runtime.getRuntime().addShutdownHook(new Thread(MakeCaches::killDescendants));
         Optional<UserCaches> caches = UserCaches.current();
-        MakeCaches maker = new MakeCaches(NodeRuntime.find(), caches.map(UserCaches::folder));
+        MakeCaches maker = new MakeCaches(NodeRuntime.find(), UserCaches.configuredFolder());
         boolean isComplete = caches.isPresent() ? maker.fill(caches.get()) : maker.makeAll(List.of(args));
         System.exit(isComplete ? ExitCode.OK : ExitCode.FAILED);
     }
@@ -136,7 +136,8 @@ public final class MakeCaches {
             return false;
         }
         boolean isNode = program.equals(NODE);
-        Path cache = isNode ? NodeCache.file(runtime.nodeLib(), runtime.javaHome()) : jars.resolve(program + ".aot");
+        Path cache =
+                isNode ? NodeCache.file(runtime.nodeLib(), runtime.javaHome()) : destination.resolve(program + ".aot");
         Optional<Path> candidate = previous.find(cache);
         // The name of the members' cache already identifies the runtime.
         boolean isUsable = candidate.isPresent() && (isNode || isAccepted(program, candidate.get()));
@@ -146,7 +147,7 @@ public final class MakeCaches {
         return isUsable;
     }
 
-    /** Asks the JVM whether it can use a cache, which may be from another runtime. */
+    /** Asks the JVM whether it can use a cache, which may be from another module path. */
     private boolean isAccepted(String program, Path cache) throws IOException, InterruptedException {
         List<String> command = java(program);
         command.addAll(List.of("-XX:AOTMode=on", "-XX:AOTCache=" + cache, "--version"));

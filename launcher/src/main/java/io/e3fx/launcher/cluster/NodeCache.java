@@ -105,16 +105,16 @@ public final class NodeCache {
      * or in the {@link UserCaches}, and may not exist.
      *
      * <p>The file name contains a hash of the sizes and modification times of those inputs. Times are truncated to
-     * seconds, the precision that installation packages store and that the JVM checks.
+     * seconds, the precision that installation packages store and that the JVM checks. The runtime's time is left out,
+     * because a reinstalled JDK can still use the cache.
      *
      * @throws IOException if the jars or the runtime's module image cannot be read
      */
     public static Path file(Path nodeLib, Path javaHome) throws IOException {
         MessageDigest digest = Digests.sha256();
-        digest.update(System.getProperty("java.vm.version").getBytes(UTF_8));
-        List<Path> files = new ArrayList<>(inputs(nodeLib));
-        files.add(javaHome.resolve("lib").resolve("modules"));
-        for (Path file : files) {
+        String java = System.getProperty("java.vm.version") + " " + Files.size(javaHome.resolve("lib", "modules"));
+        digest.update(java.getBytes(UTF_8));
+        for (Path file : inputs(nodeLib)) {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
             String line = "%n%s %d %d"
                     .formatted(

@@ -29,7 +29,8 @@ public record UserCaches(Path folder, Path lib, Path javaHome) {
     private static final String ORIGIN = "origin";
     private static final Duration RETRY_DELAY = Duration.ofDays(1);
 
-    static Optional<Path> configuredFolder() {
+    /** Returns the directory of this runtime's caches, or empty if they are beside the jars. */
+    public static Optional<Path> configuredFolder() {
         try {
             return Optional.of(Path.of(System.getProperty("e3fx.cache", ""))).filter(Path::isAbsolute);
         } catch (InvalidPathException _) {
@@ -38,7 +39,10 @@ public record UserCaches(Path folder, Path lib, Path javaHome) {
         }
     }
 
-    /** Returns this process's caches, or empty if the installation keeps them beside its jars. */
+    /**
+     * Returns this process's caches. Empty if the installation keeps them beside its jars, and in a source build, which
+     * has no build ID and whose script trains them.
+     */
     public static Optional<UserCaches> current() {
         return configuredFolder()
                 .map(folder -> new UserCaches(
@@ -46,7 +50,8 @@ public record UserCaches(Path folder, Path lib, Path javaHome) {
                         Path.of(System.getProperty("e3fx.node.lib", ""), "..")
                                 .toAbsolutePath()
                                 .normalize(),
-                        Path.of(System.getProperty("java.home"))));
+                        Path.of(System.getProperty("java.home"))))
+                .filter(caches -> Files.exists(caches.buildId()));
     }
 
     /**
@@ -133,6 +138,10 @@ public record UserCaches(Path folder, Path lib, Path javaHome) {
         }
     }
 
+    private Path buildId() {
+        return lib.resolve("app", "build-id");
+    }
+
     private boolean isOutdated() {
         try {
             return Files.notExists(marker(".log"));
@@ -146,7 +155,7 @@ public record UserCaches(Path folder, Path lib, Path javaHome) {
      * the installation and the Java runtime, so an old marker is ignored once either is moved or replaced.
      */
     private Path marker(String extension) throws IOException {
-        Path build = lib.resolve("app", "build-id");
+        Path build = buildId();
         int fingerprint = Objects.hash(
                 lib.toRealPath().toString(),
                 Files.readString(build),

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("extended")
 class StartScriptTest {
     private static final String BUILD = "20260101000000-1";
+    private static final String CACHE_OPTION = "-De3fx.cache=";
 
     @TempDir(factory = AwkwardFolder.class)
     private Path folder;
@@ -62,7 +63,7 @@ class StartScriptTest {
         Files.setLastModifiedTime(pom, FileTime.from(Instant.EPOCH));
         Files.writeString(runs.resolve("current"), BUILD);
         Path jdk = Files.createDirectories(folder.resolve("jdk/bin")).getParent();
-        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
+        installJdk("25.0.1");
         executable(Files.createFile(jdk.resolve("bin/javac")));
         executable(Files.writeString(
                 jdk.resolve("bin/java"), "#!/bin/sh\nprintf '%s\\n' \"locale: ${LC_ALL:-}\" \"$@\"\n"));
@@ -231,6 +232,53 @@ class StartScriptTest {
         assertThat(rebuild()).isEmpty();
     }
 
+    @Test
+    void trainsOnceForEachJdkAtSamePath() throws Exception {
+        finishBuild();
+        String first = cacheOption(run(script, "ls"));
+
+        installJdk("25.0.2");
+        CommandRun updated = run(script, "ls");
+
+        assertThat(updated.err()).startsWith("Creating AOT caches").doesNotContain("Building");
+        assertThat(cacheOption(updated)).isNotEqualTo(first);
+        assertThat(Files.readAllLines(script.resolveSibling("packaging/target/run/build.log")))
+                .containsOnlyOnce(first, cacheOption(updated))
+                .endsWith("-De3fx.javafx=" + currentJavaFx(), "-De3fx.previous.build=", MakeCaches.class.getName());
+        assertThat(run(script, "ls").err()).isEmpty();
+
+        installJdk("25.0.1");
+        CommandRun back = run(script, "ls");
+
+        assertThat(back.err()).isEmpty();
+        assertThat(cacheOption(back)).isEqualTo(first);
+    }
+
+    @Test
+    void givesMemberNoCacheOfAnotherJdk() throws Exception {
+        finishBuild();
+        String caches = cacheOption(run(script, "ls")).substring(CACHE_OPTION.length());
+        Path cache = Files.createFile(Path.of(caches, "node-1.aot"));
+        assertThat(run(script, "node").out()).contains("-XX:AOTCache=" + cache);
+
+        installJdk("25.0.2");
+        environment.put("E3FX_AOT", "off");
+        CommandRun run = run(script, "node");
+
+        assertThat(run.err()).isEmpty();
+        assertThat(run.out()).contains("-jar").doesNotContain("AOTCache");
+    }
+
+    @Test
+    void doesNotRepeatFailedTraining() throws Exception {
+        finishBuild();
+        installJdk("25.0.2");
+        Files.writeString(folder.resolve("jdk/bin/java"), "exit 1\n", StandardOpenOption.APPEND);
+
+        assertThat(run(script, "ls").err()).contains("will start more slowly");
+        assertThat(run(script, "ls").err()).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "/bin/sh ./e3fx up"})
     void takesOverLockWhosePidWasReused(String recordedCommand) throws Exception {
@@ -385,6 +433,25 @@ class StartScriptTest {
         CommandRun run = run(script, "ls");
         assertThat(run.status()).as(run.err()).isZero();
         return Files.readAllLines(script.resolveSibling("packaging/target/run/build.log"));
+    }
+
+    /** Builds once with the fake Maven, and leaves that build up to date. */
+    private void finishBuild() throws IOException, InterruptedException {
+        changeSources();
+        rebuild();
+        Files.setLastModifiedTime(script.resolveSibling("pom.xml"), FileTime.from(Instant.EPOCH));
+    }
+
+    private void installJdk(String version) throws IOException {
+        Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"" + version + "\"\n");
+    }
+
+    private static String cacheOption(CommandRun run) {
+        return run.out()
+                .lines()
+                .filter(line -> line.startsWith(CACHE_OPTION))
+                .findFirst()
+                .orElseThrow();
     }
 
     private Path currentJavaFx() throws IOException {

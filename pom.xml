@@ -230,8 +230,7 @@
               <arg>-Werror</arg>
               <!-- javac exits before the optimizing JIT compiler pays off. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <!-- As in .mvn/jvm.config: the serial collector and a large heap, unless the user's JVM options say otherwise. -->
-              <arg>-J-XX:+NeverActAsServerClassMachine</arg>
+              <!-- As in .mvn/jvm.config: a large heap, unless the user's JVM options say otherwise. -->
               <arg>-J-XX:InitialRAMPercentage=4</arg>
               <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
               <arg>-J-XX:+UseTransparentHugePages</arg>

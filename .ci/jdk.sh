@@ -1,10 +1,14 @@
-# Sourced by the other scripts. The formatter runs only if Maven itself runs on JDK 25 or newer, so this selects one.
-for home in "${JAVA_HOME:-}" "$(/usr/libexec/java_home -v 25+ 2>/dev/null)" /usr/lib/jvm/*; do
+# Selects the JDK for Maven: ". .ci/jdk.sh 25" takes only that release, and "25+" also a newer one.
+# The formatter and the lint need exactly 25, because they use the internals of javac.
+for home in "${JAVA_HOME:-}" "$(/usr/libexec/java_home -v "$1" 2>/dev/null)" /usr/lib/jvm/* ~/.sdkman/candidates/java/* ~/.jdks/*; do
     # Without lib/modules it is not a JDK: on macOS /usr/bin/javac is a stub.
-    if [ -n "$home" ] && [ -f "$home/lib/modules" ] && "$home/bin/javac" -version 2>&1 | grep -Eq '^javac (2[5-9]|[3-9][0-9])'; then
+    [ -n "$home" ] && [ -f "$home/lib/modules" ] || continue
+    [[ $("$home/bin/javac" -version 2>&1) =~ javac\ ([0-9]+) ]] || continue
+    release=${BASH_REMATCH[1]}
+    if [[ $release -eq ${1%+} || ($1 = *+ && $release -gt ${1%+}) ]]; then
         export JAVA_HOME=$home
         return
     fi
 done
-echo "Set JAVA_HOME to a JDK 25 or newer." >&2
+echo "$0 needs JDK ${1/+/ or newer}, but none was found: install it, or set JAVA_HOME." >&2
 exit 1

@@ -67,7 +67,6 @@
             <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-            <arg>-J-XX:+NeverActAsServerClassMachine</arg>
             <arg>-J-XX:InitialRAMPercentage=4</arg>
           </compilerArgs>
           <annotationProcessorPaths>

@@ -106,6 +106,7 @@ jobs:
           path: packaging/target/packages
           if-no-files-found: error
           compression-level: 0
+          overwrite: true
 
   # Each package is installed on a fresh machine, so it cannot depend on files of the build.
   smoke:
@@ -118,6 +119,7 @@ jobs:
         include:
           - { os: ubuntu-24.04, package: tar.gz }
           - { os: ubuntu-24.04, package: deb }
+          - { os: ubuntu-24.04, package: rpm, image: "fedora:latest" }
           - { os: ubuntu-24.04, package: portable }
           - { os: macos-15, package: dmg }
           - { os: macos-15, package: portable }
@@ -143,7 +145,7 @@ jobs:
         working-directory: packages
         run: ${{ runner.os == 'macOS' && 'shasum -a 256' || 'sha256sum' }} -c SHA256SUMS
       - name: Install a display
-        if: runner.os == 'Linux'
+        if: runner.os == 'Linux' && !matrix.image
         run: |
           sudo apt-get update -q
           sudo apt-get install -y -q --no-install-recommends xvfb xauth libgtk-3-0 libgl1 libxtst6 libxxf86vm1
@@ -159,6 +161,13 @@ jobs:
         run: |
           sudo apt-get install -y -q ./packages/*.deb
           xvfb-run -a packaging/smoke e3fx
+
+      - name: Test the rpm
+        if: matrix.package == 'rpm'
+        run: |
+          docker run --rm --init --volume "$PWD:/src:ro" --workdir /src ${{ matrix.image }} bash -ec '
+            dnf install -y -q packages/*.rpm xorg-x11-server-Xvfb xorg-x11-xauth findutils gawk util-linux which
+            xvfb-run -a packaging/smoke e3fx'
 
       - name: Test the dmg
         if: matrix.package == 'dmg'
@@ -189,3 +198,44 @@ jobs:
             macOS) packaging/smoke "path with spaces"/*/e3fx ;;
             Windows) packaging/smoke "path with spaces"/*/e3fx.cmd ;;
           esac
+
+      # The release job sees only one result for the whole matrix, so each test leaves a record.
+      - name: Record that the package passed
+        env:
+          PACKAGE: ${{ matrix.package }}
+          PLACE: ${{ matrix.image || matrix.os }} (${{ runner.arch }})
+        run: |
+          mkdir passed
+          tested=$(grep "e3fx.*$PACKAGE" packages/SHA256SUMS)
+          echo "$tested $PLACE" >"passed/$RUNNER_OS-$PACKAGE"
+      - uses: actions/upload-artifact@v7
+        with:
+          name: passed-${{ runner.os }}-${{ matrix.package }}
+          path: passed
+          overwrite: true
+
+  release:
+    needs: [test, smoke]
+    # A package that failed is left out, and does not hold back the others.
+    if: ${{ !cancelled() && needs.test.result == 'success' && startsWith(github.ref, 'refs/tags/v') }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: packages-*
+          path: packages
+          merge-multiple: true
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: passed-*
+          path: passed
+          merge-multiple: true
+      - run: .ci/draft-release "$GITHUB_REF_NAME"
+        env:
+          GH_TOKEN: ${{ github.token }}

@@ -42,7 +42,7 @@ rem Everything also runs without its AOT cache, so a failed training neither fai
 if "%E3FX_AOT%"=="off" exit /b 0
 mkdir "%_E3FX_CACHES%" 2>nul
 if not exist "%_E3FX_CACHES%" exit /b 0
->&2 echo Creating AOT caches for this JDK ^(once; E3FX_AOT=off skips this^)...
+>&2 echo Creating AOT caches for faster startup ^(E3FX_AOT=off skips this^)...
 "%_E3FX_JDK%\bin\java.exe" -XX:TieredStopAtLevel=1 -cp "%_E3FX_LIB%\app\*" "-De3fx.node.lib=%_E3FX_LIB%\node" "-De3fx.cache=%_E3FX_CACHES%" "-De3fx.javafx=%_E3FX_JAVAFX%" "-De3fx.previous.build=%_E3FX_PREVIOUS%" io.e3fx.launcher.cli.MakeCaches >"%_E3FX_RUNS%\training.log" 2>&1
 if errorlevel 1 >&2 echo   e3fx will start more slowly: see "%_E3FX_RUNS%\training.log"
 type nul > "%_E3FX_CACHES%\trained"

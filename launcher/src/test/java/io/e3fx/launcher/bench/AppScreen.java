@@ -20,7 +20,7 @@ final class AppScreen {
 
     private static final Dimension SIZE = new Dimension(1280, 800);
     private static final Point START_BUTTON = new Point(245, 296);
-    private static final Point NEW_KEY_BUTTON = new Point(168, 488);
+    private static final Point NEW_KEY_BUTTON = new Point(554, 372);
     private static final Point LIVE_LIGHT = new Point(22, 781);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -46,7 +46,7 @@ final class AppScreen {
         robot.mouseRelease(InputEvent.BUTTON1_DOWN_MASK);
     }
 
-    /** Waits until the empty key tree shows its button for creating a key, and the connection status is Live. */
+    /** Waits until the empty cluster shows its button for creating a key, and the connection status is Live. */
     void awaitEditableKeys() throws InterruptedException {
         awaitGreen(NEW_KEY_BUTTON);
         awaitGreen(LIVE_LIGHT);

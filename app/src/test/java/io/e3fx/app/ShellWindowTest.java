@@ -2,6 +2,11 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import javafx.scene.control.TabPane;
+import javafx.scene.control.Tab;
+import javafx.scene.control.MenuBar;
+import javafx.scene.Node;
+import javafx.geometry.Bounds;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.WriteCaution;
@@ -25,6 +30,49 @@ class ShellWindowTest extends KitWindow {
         connect();
         showHome();
         assertThat(top("#address")).isEqualTo(before).isLessThan(top(".home-recent"));
+    }
+
+    @Test
+    void systemMenuBarLeavesNoRowAboveTheTabs() {
+        MenuBar bar = driver.robot().lookup(".menu-bar").query();
+
+        // The bar also has no buttons when macOS shows its menus.
+        driver.robot().interact(() -> bar.getMenus().clear());
+
+        driver.expect("tabs at the top", () -> bounds(".clusters").getMinY() == 0);
+        driver.expect(
+                "the button in their row",
+                () -> bounds(".clusters > .tab-header-area").contains(bounds("#appearance")));
+    }
+
+    @Test
+    void themeButtonCoversNeitherTabsNorTheirOverflowButton() {
+        TabPane tabs = driver.robot().lookup(".clusters").query();
+        Tab growing = new Tab("");
+        driver.robot().interact(() -> {
+            tabs.getScene().getWindow().setWidth(680);
+            tabs.getTabs().add(growing);
+        });
+        driver.expect("the new width", () -> tabs.getWidth() == 680);
+
+        for (int width = 400; width <= 680; width += 20) {
+            String style = "-fx-pref-width: " + width;
+            driver.robot().interact(() -> growing.setStyle(style));
+            driver.expect("no overlap with " + style, () -> endsBeforeThemeButton(".clusters .headers-region"));
+        }
+
+        driver.expect(
+                "the overflow button",
+                () -> driver.isUsable(".tab-down-button") && endsBeforeThemeButton(".tab-down-button"));
+    }
+
+    private boolean endsBeforeThemeButton(String query) {
+        return bounds(query).getMaxX() <= bounds("#appearance").getMinX();
+    }
+
+    private Bounds bounds(String query) {
+        Node node = driver.robot().lookup(query).query();
+        return node.localToScene(node.getBoundsInLocal());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import javafx.geometry.Pos;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.snapshot.OpenSnapshotDialog;
@@ -61,8 +62,6 @@ import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
@@ -140,7 +139,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 context.texts());
         register();
         BorderPane root =
-                new BorderPane(tabs.pane(), new VBox(top(menu), diagnostics.banner()), null, statusLine.bar(), null);
+                new BorderPane(tabsWithThemeButton(), new VBox(menu.bar(), diagnostics.banner()), null, statusLine.bar(), null);
         root.getStyleClass().add("window");
         StackPane layers = new StackPane(root, palette, toasts);
         Scene scene = new Scene(layers, SettingsStore.WIDTH, SettingsStore.HEIGHT);
@@ -487,11 +486,12 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         welcome.close();
     }
 
-    private HBox top(MenuModel menu) {
-        HBox.setHgrow(menu.bar(), Priority.ALWAYS);
+    /** The button is in the tabs' row, because the window has no row for the menus on macOS. */
+    private StackPane tabsWithThemeButton() {
         Button appearance = Nodes.iconButton(Icon.SYSTEM, context.texts().get("appearance.toggle"), theme::toggle);
         appearance.setId("appearance");
-        return Nodes.row("top-bar", menu.bar(), appearance);
+        StackPane.setAlignment(appearance, Pos.TOP_RIGHT);
+        return new StackPane(tabs.pane(), appearance);
     }
 
     /** Focuses the page that is shown on the next pulse. */

@@ -74,6 +74,20 @@ class HomeConnectionsTest extends KitWindow {
     }
 
     @Test
+    void productionBadgeStaysWhileConnecting() throws Throwable {
+        startWith(orders("'kind':'production'"));
+        assertThat(cutTexts(driver.robot().lookup(".welcome").query(), 680)).isEmpty();
+        Hold hold = cluster.traffic().holdNextResponse(_ -> true);
+
+        driver.click("#connection-orders");
+
+        driver.expect("both", () -> driver.shows("Connecting\u2026") && driver.shows("Production"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click(".cancel-opening");
+        assertCancelled(hold);
+    }
+
+    @Test
     void deletingAConnectionCancelsItsAttempt() throws Throwable {
         startWith(orders("'kind':'test'"));
         Hold hold = cluster.traffic().holdNextResponse(_ -> true);

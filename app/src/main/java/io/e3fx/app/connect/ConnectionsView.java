@@ -153,7 +153,7 @@ public final class ConnectionsView extends VBox {
                 "kind-" + connection.kind().name().toLowerCase(Locale.ROOT));
         Nodes.shownWhen(
                 badge,
-                badge.textProperty().isNotEmpty().and(progress.visibleProperty().not()));
+                badge.textProperty().isNotEmpty());
         Button cancel = Nodes.button(
                 texts.get("cancel"),
                 () -> {
@@ -163,7 +163,8 @@ public final class ConnectionsView extends VBox {
                 Styles.FLAT,
                 "cancel-opening");
         cancel.setAccessibleText(cancel.getText() + " " + name);
-        ClusterRow row = new ClusterRow(name, Nodes.row("connection-state", badge, progress), copy, texts);
+        ClusterRow row = new ClusterRow(name, badge, copy, texts);
+        row.coverAddress(progress);
         row.getStyleClass().add("home-entry");
         row.setButtons(List.of(open), List.of(Nodes.shownWhen(cancel, progress.visibleProperty())));
         return row;

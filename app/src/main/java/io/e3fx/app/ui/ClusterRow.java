@@ -21,6 +21,7 @@ public final class ClusterRow extends HBox {
     private final Texts texts;
     private final StackPane mark = new StackPane();
     private final Button address;
+    private final StackPane addressColumn;
     private final HBox description;
     private final HBox main = Nodes.row("home-main");
     private final HBox secondary = Nodes.row("home-secondary");
@@ -44,10 +45,12 @@ public final class ClusterRow extends HBox {
         address.setTooltip(new Tooltip());
         address.getTooltip().textProperty().bind(address.accessibleTextProperty());
         address.setWrapText(true);
+        addressColumn = new StackPane(Nodes.row("home-endpoints", address));
+        addressColumn.setAlignment(Pos.CENTER_LEFT);
         ClusterColumns columns = new ClusterColumns(
                 Nodes.row("home-name", Nodes.paragraph(name)),
                 Nodes.row("home-state", state),
-                Nodes.row("home-endpoints", address));
+                addressColumn);
         description = Nodes.grow(Nodes.row("home-description", mark, Nodes.grow(columns)));
         menu = menuButton(
                 texts.get("connection.more", name),
@@ -99,6 +102,12 @@ public final class ClusterRow extends HBox {
         address.setAccessibleText(texts.get("details.curl.copy", copied));
         address.setVisible(!copied.isEmpty());
         menu.getItems().getFirst().setDisable(copied.isEmpty());
+    }
+
+    /** Shows the node instead of the address while the node is visible. The address keeps its space. */
+    public void coverAddress(Node cover) {
+        address.getParent().visibleProperty().bind(cover.visibleProperty().not());
+        addressColumn.getChildren().add(cover);
     }
 
     /** Fills the two button columns. At most one button of each list may be shown at a time. */

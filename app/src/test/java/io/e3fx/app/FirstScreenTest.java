@@ -10,6 +10,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,6 +73,19 @@ class FirstScreenTest extends KitWindow {
         driver.expect("the key", () -> driver.isLive(ApiVersion.V2) && driver.shows("Hello foo"));
     }
 
+    @Test
+    void resetUndoesOnlyAnAutomaticSwitchToV2() {
+        writeV2Key();
+        reset();
+        driver.requireLive(ApiVersion.V3);
+
+        writeV2Key();
+        driver.requireLive(ApiVersion.V2);
+        driver.click("#api-v2");
+        reset();
+        driver.requireLive(ApiVersion.V2);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"#first-key", ".menu-bar .menu", "#api-v3", "#page-cluster"})
     void staysInV3AfterAClickOn(String target) {
@@ -100,6 +114,15 @@ class FirstScreenTest extends KitWindow {
     private void requireOfferOfV2() {
         driver.advance(POLLS);
         driver.expect("the offer", () -> driver.isLive(ApiVersion.V3) && driver.shows("1 key in v2"));
+    }
+
+    private void reset() {
+        control.execute(new ClusterCommand.Down());
+        driver.advance(POLLS);
+        cluster = kit.cluster(3);
+        control.reset(cluster);
+        control.execute(new ClusterCommand.Start(List.of("m1", "m2", "m3")));
+        driver.advance(POLLS);
     }
 
     private void writeV2Key() {

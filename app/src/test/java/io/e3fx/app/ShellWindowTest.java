@@ -2,11 +2,6 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import javafx.scene.control.TabPane;
-import javafx.scene.control.Tab;
-import javafx.scene.control.MenuBar;
-import javafx.scene.Node;
-import javafx.geometry.Bounds;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.WriteCaution;
@@ -18,6 +13,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.control.MenuBar;
+import javafx.scene.control.Tab;
+import javafx.scene.control.TabPane;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 

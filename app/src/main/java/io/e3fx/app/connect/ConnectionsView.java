@@ -151,9 +151,7 @@ public final class ConnectionsView extends VBox {
                 kind(connection),
                 "connection-kind",
                 "kind-" + connection.kind().name().toLowerCase(Locale.ROOT));
-        Nodes.shownWhen(
-                badge,
-                badge.textProperty().isNotEmpty());
+        Nodes.shownWhen(badge, badge.textProperty().isNotEmpty());
         Button cancel = Nodes.button(
                 texts.get("cancel"),
                 () -> {

@@ -1,6 +1,5 @@
 package io.e3fx.app.shell;
 
-import javafx.geometry.Pos;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.snapshot.OpenSnapshotDialog;
@@ -54,6 +53,7 @@ import java.util.function.Function;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.geometry.Pos;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
@@ -138,8 +138,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 () -> workspace().filter(page -> !page.isCovered()),
                 context.texts());
         register();
-        BorderPane root =
-                new BorderPane(tabsWithThemeButton(), new VBox(menu.bar(), diagnostics.banner()), null, statusLine.bar(), null);
+        BorderPane root = new BorderPane(
+                tabsWithThemeButton(), new VBox(menu.bar(), diagnostics.banner()), null, statusLine.bar(), null);
         root.getStyleClass().add("window");
         StackPane layers = new StackPane(root, palette, toasts);
         Scene scene = new Scene(layers, SettingsStore.WIDTH, SettingsStore.HEIGHT);

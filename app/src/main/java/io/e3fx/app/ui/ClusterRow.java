@@ -48,9 +48,7 @@ public final class ClusterRow extends HBox {
         addressColumn = new StackPane(Nodes.row("home-endpoints", address));
         addressColumn.setAlignment(Pos.CENTER_LEFT);
         ClusterColumns columns = new ClusterColumns(
-                Nodes.row("home-name", Nodes.paragraph(name)),
-                Nodes.row("home-state", state),
-                addressColumn);
+                Nodes.row("home-name", Nodes.paragraph(name)), Nodes.row("home-state", state), addressColumn);
         description = Nodes.grow(Nodes.row("home-description", mark, Nodes.grow(columns)));
         menu = menuButton(
                 texts.get("connection.more", name),

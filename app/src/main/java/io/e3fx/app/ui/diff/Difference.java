@@ -75,7 +75,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
         int added = 0;
         int removed = 0;
         for (ValueLines.Hunk hunk : ValueLines.hunks(old, now)) {
-            addUnchanged(rows, old, done, hunk.from(), shift, done == 0, false);
+            addUnchanged(rows, old, done, hunk.from(), shift, rows.isEmpty(), false);
             List<Marks> marks = Marks.of(hunk.before(old), hunk.after(now));
             for (int line = hunk.from(); line < hunk.to(); line++) {
                 int place = line - hunk.from();
@@ -102,7 +102,7 @@ public record Difference(List<Row> rows, int addedCount, int removedCount) {
             done = hunk.to();
             shift = hunk.newTo() - hunk.to();
         }
-        addUnchanged(rows, old, done, old.size(), shift, done == 0, true);
+        addUnchanged(rows, old, done, old.size(), shift, rows.isEmpty(), true);
         return new Difference(rows, added, removed);
     }
 

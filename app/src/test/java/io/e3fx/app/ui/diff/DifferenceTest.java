@@ -34,6 +34,12 @@ class DifferenceTest {
     }
 
     @Test
+    void showsContextAfterANewFirstLine() {
+        assertThat(Difference.between("a\nb\n", "new\na\nb\n").rows().stream().map(DifferenceTest::shown))
+                .containsExactly("+ _ 1 new", " 1 2 a", " 2 3 b");
+    }
+
+    @Test
     void omitsLongUnchangedRanges() {
         String many = "same\n".repeat(50);
         Difference difference = Difference.between("a\n" + many + "b\n", "A\n" + many + "B\n");

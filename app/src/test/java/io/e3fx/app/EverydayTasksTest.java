@@ -233,7 +233,6 @@ class EverydayTasksTest extends EditorWindow {
         assertThat(cluster.http("POST", "/v3/lease/timetolive", "{\"ID\":\"" + lease + "\"}"))
                 .contains("\"grantedTTL\":\"300\"");
         driver.click("#ttl-remove");
-        driver.click("#dialog-action");
 
         assertStored(Map.of("/app/flag", "on"));
         assertThat(cluster.entry("/app/flag").orElseThrow().lease()).isZero();

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.cluster.leases.LeasesTool;
@@ -143,6 +144,30 @@ class LeaseWindowTest extends KitWindow {
         }
         driver.click("#ttl-more-600");
         driver.expect("the question", () -> driver.showsPartly("is attached to lease"));
+        driver.click("#dialog-cancel");
+        driver.click("#ttl-remove");
+        driver.expect("the question for a removal", () -> driver.shows("Remove the TTL?"));
+    }
+
+    @Test
+    void extendingATtlMovesNeitherTheFocusNorTheButtons() {
+        put("/flag", "on");
+        connect();
+        driver.reveal("/flag");
+        driver.enter("#ttl-typed", "330");
+        driver.click("#ttl-set");
+        driver.expect("the TTL", () -> timeLeft().startsWith("5 min"));
+        List<Number> moves = new ArrayList<>();
+        driver.robot().interact(() -> driver.workspace().lookup("#ttl-remove").layoutYProperty()
+                .addListener((_, _, y) -> moves.add(y)));
+
+        driver.click("#ttl-more-600");
+        driver.expect("the longer TTL", () -> timeLeft().startsWith("15 min"));
+
+        assertThat(moves).isEmpty();
+        driver.expect("the same focus", () -> driver.hasFocus("#ttl-more-600"));
+        driver.click("#ttl-remove");
+        driver.expect("the focus in the field", () -> driver.hasFocus("#ttl-typed"));
     }
 
     @Test
@@ -377,7 +402,6 @@ class LeaseWindowTest extends KitWindow {
         driver.expect(
                 "the TTL is extended by an hour", () -> expiringKeys().equals(List.of("/session/900", "/session/300")));
         driver.click("#search-keep");
-        confirm.run();
         driver.expect("no expiry", () -> expiringKeys().equals(List.of("/session/900")));
         driver.expect("the details show no expiry", () -> timeLeft().equals("No expiry"));
         assertThat(FxExtension.onFx(() -> driver.isUsable("#ttl-more-60"))).isFalse();

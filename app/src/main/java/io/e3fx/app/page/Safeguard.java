@@ -214,13 +214,12 @@ public final class Safeguard {
                 .request(
                         () -> ExpiringKeys.find(cluster.access(), paths),
                         leased -> {
-                            boolean replacesOwnTtl = !removesTtl
-                                    && !leased.hasUnread()
+                            boolean replacesOwnTtl = !leased.hasUnread()
                                     && leased.first()
                                             .filter(key -> cluster.hasGranted(key.lease()))
                                             .isPresent();
                             if (replacesOwnTtl) {
-                                confirmIfInUse(leased, change);
+                                confirmIfInUse(leased, removesTtl, change);
                             } else if (leased.mayExist()) {
                                 confirmDetach(leased, removesTtl, change);
                             } else {
@@ -231,7 +230,7 @@ public final class Safeguard {
     }
 
     /** A lease that this tab has granted is just the key's TTL, unless it has been put to another use since. */
-    private void confirmIfInUse(ExpiringKeys leased, Runnable change) {
+    private void confirmIfInUse(ExpiringKeys leased, boolean removesTtl, Runnable change) {
         ClusterLeases leases = cluster.session().leases().orElseThrow();
         KeyNode key = leased.first().orElseThrow();
         var _ = context.background()
@@ -241,7 +240,7 @@ public final class Safeguard {
                             if (isOnlyTtl) {
                                 change.run();
                             } else {
-                                confirmDetach(leased, false, change);
+                                confirmDetach(leased, removesTtl, change);
                             }
                         },
                         this::warn);

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.editor;
 
+import javafx.scene.Node;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.editor.TtlViewModel.State;
 import io.e3fx.app.session.ClusterLeases;
@@ -70,6 +71,9 @@ public final class TtlPane extends VBox implements AutoCloseable {
     private Optional<Instant> expiration = Optional.empty();
     private Duration totalTtl = Duration.ZERO;
     private boolean isStored;
+
+    /** The control that gets the focus when the pending change ends. */
+    private Optional<Node> nextFocus = Optional.empty();
 
     public TtlPane(
             TtlViewModel model,
@@ -181,7 +185,11 @@ public final class TtlPane extends VBox implements AutoCloseable {
             typed.clear();
         }
         Nodes.show(remove, node.expires());
-        if (isNewTime) {
+        // The rows stay until the key's new lease has been read, so that no other button moves under the mouse.
+        boolean awaitsLease = !isOther && node.lease() != 0 && node.expiration().isEmpty();
+        if (isNewTime && awaitsLease) {
+            expires.setText("");
+        } else if (isNewTime) {
             totalTtl = node.expiration()
                     .map(time -> Duration.between(clock.instant(), time))
                     .orElse(Duration.ZERO);
@@ -226,7 +234,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
             timeLeft.setText(lease.map(time -> time.text(texts)).orElseGet(() -> texts.get("details.unknownTtl")));
             timeBar.setProgress(lease.map(TimeLeft::share).orElse(0.0));
             // The expiry of a lease that is being renewed keeps moving.
-            Nodes.show(expiresRow, lease.filter(time -> !time.isRenewed()).isPresent());
+            lease.ifPresent(time -> Nodes.show(expiresRow, !time.isRenewed()));
             return;
         }
         Optional<Duration> left = expiration.map(time -> Duration.between(clock.instant(), time));
@@ -252,9 +260,17 @@ public final class TtlPane extends VBox implements AutoCloseable {
 
     private void showState(State state) {
         boolean isWaiting = state instanceof State.Waiting;
+        if (isWaiting && Nodes.ownsFocus(this) && getScene().getFocusOwner() instanceof Button pressed) {
+            // A disabled button would pass the focus on to an unrelated control. Remove TTL is about to disappear.
+            nextFocus = Optional.of(pressed.equals(remove) ? typed : pressed);
+            requestFocus();
+        }
         set.setDisable(isWaiting || typed.isDisable());
         remove.setDisable(set.isDisable());
         steps.setDisable(set.isDisable());
+        if (!isWaiting && Nodes.isFocusOwner(this)) {
+            nextFocus.ifPresent(Node::requestFocus);
+        }
         problem.setText(
                 switch (state) {
                     case State.Idle _, State.Waiting _ -> "";

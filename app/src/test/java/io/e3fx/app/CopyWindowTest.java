@@ -72,6 +72,22 @@ class CopyWindowTest extends KitWindow {
         driver.expect("the same path", () -> get(key).equals("copied"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void pastesAfterAClickOnTheClustersTab(boolean hasKeys) {
+        connect();
+        copyRows("/live");
+        cluster = kit.cluster();
+        if (hasKeys) {
+            put("/there/a", "1");
+        }
+        connect();
+        driver.click(".clusters > .tab-header-area .tab:selected");
+        driver.press(KeyCode.SHORTCUT, KeyCode.V);
+        driver.click("#dialog-action");
+        driver.expect("the key", () -> get("/live/limit").equals("good"));
+    }
+
     @Test
     void compactionStopsAPasteOnlyIfTheKeyHasChanged() {
         connect();

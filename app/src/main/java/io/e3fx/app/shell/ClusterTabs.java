@@ -1,5 +1,10 @@
 package io.e3fx.app.shell;
 
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.KeyCombination;
+import io.e3fx.app.ui.Shortcuts;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
 import io.e3fx.app.local.LocalViewModel;
@@ -54,6 +59,22 @@ final class ClusterTabs implements AutoCloseable {
         pane.getTabs().subscribe(this::countLive);
         pane.getStyleClass().add("clusters");
         pane.setTabClosingPolicy(TabPane.TabClosingPolicy.ALL_TABS);
+        KeyCombination paste = Shortcuts.of(AppCommand.PASTE.shortcut().orElseThrow());
+        pane.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
+            if (paste.match(press) && Nodes.isFocusOwner(pane)) {
+                passToPage(press);
+            }
+        });
+    }
+
+    /** A click on a tab leaves the focus on the row of tabs, outside the page. */
+    private void passToPage(KeyEvent press) {
+        selected().ifPresent(pages -> pages.shown().focus());
+        if (!Nodes.isFocusOwner(pane)) {
+            Node focused = pane.getScene().getFocusOwner();
+            focused.fireEvent(press.copyFor(focused, focused));
+            press.consume();
+        }
     }
 
     TabPane pane() {

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.app.session.connection.WriteCaution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.cluster.health.MemberComparisonTool;
@@ -47,6 +48,16 @@ class AvailabilityWindowTest extends KitWindow {
         assertThat(enabledWrites()).isEqualTo(WRITES);
         cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.CORRUPT);
         assertThat(enabledWrites()).isEmpty();
+    }
+
+    @Test
+    void emptyClusterSuggestsAKeyOnlyIfOneCanBeCreated() {
+        cluster.delete("/app/a");
+        open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
+        driver.expect("no suggestion", () -> driver.shows("No keys yet") && !driver.showsPartly("Create a key"));
+
+        driver.choose(AppCommand.ALLOW_CHANGES);
+        driver.expect("the suggestion", () -> driver.showsPartly("Create a key"));
     }
 
     @Test

@@ -97,6 +97,7 @@ final class EmptyKeyspace extends VBox {
                         this::update,
                         sceneProperty(),
                         page.counts(),
+                        newKey.disableProperty(),
                         cluster.statusProperty(),
                         page.availability().denied(Need.MAINTAIN),
                         page.safeguard().markedProperty());
@@ -139,7 +140,9 @@ final class EmptyKeyspace extends VBox {
             title.setText(texts.get(isRunning ? "empty.running" : "empty.title"));
             sentence.setText(texts.get(api == ApiVersion.V2 ? "directory.empty.sentence" : "empty.sentence"));
         }
-        Nodes.show(sentence, other.isPresent() || api == ApiVersion.V2 || (isReachable && !isRunning));
+        boolean statesFact = other.isPresent() || api == ApiVersion.V2 || cluster.session().isSnapshot();
+        boolean suggestsKey = isReachable && !isRunning && !newKey.isDisable();
+        Nodes.show(sentence, statesFact || suggestsKey);
         Nodes.toggleStyleClass(head, "running", isRunning && other.isEmpty());
         addresses.setText(abbreviate(localEndpoints()));
         Nodes.show(endpoints, isRunning);

@@ -38,10 +38,13 @@ public record AuthRecord(Path folder) {
             if (auth != access.security().auth()) {
                 keepDefaultApi(access.security());
             }
+            // These files come first, because the record without them makes a start replace the password.
             if (auth) {
-                // These come first, because the record without them makes a start replace the password.
                 secrets.createPasswordFile();
-                secrets.markAuthEnabled();
+            }
+            boolean followsSetup = auth && Files.exists(secrets.authMarker()) && !secrets.isAuthManual();
+            if (!followsSetup) {
+                secrets.markAuthManual();
             }
             ClusterRecord saved = new ClusterFiles(folder).saveAuth(auth);
             new ClusterSecrets(ClusterLayout.of(folder, saved).access()).updateCurlConfig();
@@ -103,11 +106,6 @@ public record AuthRecord(Path folder) {
         Path kept = new ClusterFiles(folder).defaultApiFile();
         boolean isV2 = Files.exists(kept) ? Files.readString(kept).strip().equals("2") : security.equals(Security.NONE);
         return isV2 ? 2 : 3;
-    }
-
-    /** Whether auth was enabled or disabled after the cluster was created. Guests may then still reach a keyspace. */
-    public boolean hasChanged() {
-        return Files.exists(new ClusterFiles(folder).defaultApiFile());
     }
 
     /** Call this before auth changes, so that scripts keep their keyspace. */

@@ -56,10 +56,12 @@ public final class AuthSetup {
     /** Sets root's password, and makes both keyspaces of a running cluster require a login. Idempotent. */
     public static void enable(KnownCluster cluster, String password) throws ClusterException, InterruptedException {
         ClusterException problem = new NotRunningException(cluster.name());
-        for (ClusterStatus.ObservedMember observed : cluster.readStatus().members()) {
+        ClusterStatus status = cluster.readStatus();
+        for (ClusterStatus.ObservedMember observed : status.members()) {
             if (observed.state() instanceof ProcessState.Up) {
                 try {
                     enable(List.of(observed.member()), password);
+                    tryMark(status.layout().access());
                     return;
                 } catch (IOException | EtcdException e) {
                     problem = new ClusterException(String.valueOf(e.getMessage()), e);
@@ -67,6 +69,14 @@ public final class AuthSetup {
             }
         }
         throw problem;
+    }
+
+    private static void tryMark(LocalAccess access) {
+        try {
+            new ClusterSecrets(access).markAuthEnabled();
+        } catch (IOException _) {
+            // Auth is enabled, so the caller must go on. It then counts as manual.
+        }
     }
 
     private static List<MemberLayout> serving(LocalCluster cluster) throws ClusterException {

@@ -3,16 +3,17 @@ package io.e3fx.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cluster.AuthRecord;
+import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
-import io.e3fx.launcher.cluster.spec.ClusterRecord;
+import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.Security;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the options that are rejected before a member starts. No machine has the documentation address 192.0.2.1. */
 class ListenOptionsTest {
+    /** The error of the check that follows that of the cluster's protection. */
+    private static final String ALLOWED = "does not have that address";
+
     @TempDir
     private Path home;
 
@@ -46,22 +50,66 @@ class ListenOptionsTest {
     void authThatWasEnabledLaterDoesNotAllowANewAddress() throws Exception {
         new AuthRecord(ClusterFixture.prepare(home.resolve("clusters/default"), 1)).set(true);
 
-        assertThat(CommandRun.of(home, "up", "--listen", "192.0.2.1").err()).contains("with --auth");
-        assertThat(CommandRun.of(home, "up", "--listen", "192.0.2.1", "--auth").err())
-                .contains("does not have that address");
+        assertThat(listen()).contains("with --auth");
+        assertThat(listen("--auth")).contains(ALLOWED);
+    }
+
+    @Test
+    void authThatIsSetUpAgainAllowsANewAddress() throws Exception {
+        KnownCluster cluster = new KnownCluster(ClusterFixture.prepare(home.resolve("clusters/default"), 1));
+        AuthRecord auth = new AuthRecord(cluster.folder());
+        auth.set(true);
+        assertThat(listen("--fresh", "--yes")).contains(ALLOWED);
+
+        new ClusterSecrets(cluster.readStatus().layout().access()).markAuthEnabled();
+        auth.set(true);
+        assertThat(listen()).contains(ALLOWED);
+
+        auth.set(false);
+        assertThat(listen()).contains("with --auth");
+        auth.set(true);
+        assertThat(listen()).contains("with --auth");
+
+        cluster.wipe(KnownCluster.Extent.DATA);
+        assertThat(listen()).contains(ALLOWED);
+    }
+
+    @Test
+    void storedAddressCanBeRepeatedAfterAuthWasDisabled() throws Exception {
+        new AuthRecord(listeningCluster(new Security(false, true))).set(false);
+
+        assertThat(listen()).contains(ALLOWED);
+    }
+
+    @Test
+    void statusStillWarnsIfTheUserHasEnabledAuth() throws Exception {
+        new AuthRecord(listeningCluster(Security.NONE)).set(true);
+
+        CommandRun run = CommandRun.of(home, "status");
+
+        assertThat(run.out() + run.err()).contains("unless you restrict guests yourself");
     }
 
     @Test
     void recreatingAListeningClusterCannotDropItsOnlyProtection() throws Exception {
-        ClusterSpec spec = ClusterSpec.ANY
-                .withSecurity(new Security(true, false))
-                .withListen(Optional.of(ListenAddress.parse("192.0.2.1")));
-        new ClusterFiles(Files.createDirectories(home.resolve("clusters/default")))
-                .save(ClusterRecord.bootstrap(ClusterSpec.defaultPorts()).with(ClusterSettings.NONE.changedBy(spec)));
+        var _ = listeningCluster(new Security(true, false));
 
         CommandRun run = CommandRun.of(home, "up", "--fresh", "--yes", "--server-tls");
 
         assertThat(run.err()).contains("--server-tls admits every client");
         assertThat(run.status()).isEqualTo(2);
+    }
+
+    private Path listeningCluster(Security security) throws Exception {
+        ClusterSpec spec = ClusterSpec.ANY.withSecurity(security).withListen(Optional.of(ListenAddress.parse("192.0.2.1")));
+        Path folder = ClusterFixture.prepare(home.resolve("clusters/default"), 1);
+        ClusterFiles files = new ClusterFiles(folder);
+        files.save(files.record().orElseThrow().with(ClusterSettings.NONE.changedBy(spec)));
+        return folder;
+    }
+
+    private String listen(String... options) {
+        Stream<String> line = Stream.concat(Stream.of("up", "--listen", "192.0.2.1"), Stream.of(options));
+        return CommandRun.of(home, line.toArray(String[]::new)).err();
     }
 }

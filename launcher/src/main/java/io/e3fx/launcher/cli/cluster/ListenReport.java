@@ -5,6 +5,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.MemberAdmin;
+import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ListenAddress;
@@ -42,7 +43,7 @@ final class ListenReport {
         ListenAddress address = layout.settings().exposedAddress().orElseThrow();
         String risk =
                 "anyone who reaches " + (address.isWildcard() ? "this machine" : address) + " can read and change data";
-        if (!security.auth()) {
+        if (!security.auth() || new ClusterSecrets(layout.access()).isAuthManual()) {
             return Optional.of(
                     "the cluster has neither --auth nor --tls: unless you restrict guests yourself, " + risk);
         }

@@ -9,7 +9,6 @@ import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cluster.AppCluster;
-import io.e3fx.launcher.cluster.AuthRecord;
 import io.e3fx.launcher.cluster.AuthSetup;
 import io.e3fx.launcher.cluster.ClusterMove;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -340,12 +339,11 @@ public final class UpCommand implements Callable<Integer> {
         if (moveTo.isPresent() && createsCluster) {
             throw new ParameterException(spec.commandLine(), "--move-to excludes --base-port, --fresh and --from");
         }
-        ClusterSettings stored = options.mayExpose() && known.exists()
-                ? known.readStatus().layout().settings()
-                : ClusterSettings.NONE;
-        if (options.changesListen(stored) && new AuthRecord(known.folder()).hasChanged()) {
-            // Only --auth is certain to close both keyspaces to guests.
-            stored = stored.withAuth(false);
+        ClusterSettings stored = ClusterSettings.NONE;
+        if (options.mayExpose() && known.exists()) {
+            ClusterLayout layout = known.readStatus().layout();
+            boolean mayAdmitGuests = !fresh && new ClusterSecrets(layout.access()).isAuthManual();
+            stored = mayAdmitGuests ? layout.settings().withAuth(false) : layout.settings();
         }
         try {
             ClusterSpec requested = options.applyTo(

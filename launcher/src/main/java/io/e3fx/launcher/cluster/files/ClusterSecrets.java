@@ -40,6 +40,9 @@ public record ClusterSecrets(LocalAccess access) {
 
     private static final int PASSWORD_BYTES = 16;
 
+    private static final String AUTH_MARKER = "Without this file, the next start enables auth.\n";
+    private static final String MANUAL_AUTH_MARKER = "manual\n";
+
     /**
      * The lifetime of member certificates. It is short, because macOS rejects server certificates that are valid for
      * more than 825 days. Renewal needs no restart, because members reload their certificates.
@@ -103,12 +106,27 @@ public record ClusterSecrets(LocalAccess access) {
         return access.security().auth() && !Files.exists(authMarker());
     }
 
+    /** Records that the setup of auth has closed both keyspaces to guests. */
     public void markAuthEnabled() throws IOException {
-        AtomicFile.write(authMarker(), "Without this file, the next start enables auth.\n");
+        AtomicFile.write(authMarker(), AUTH_MARKER);
+    }
+
+    public void markAuthManual() throws IOException {
+        AtomicFile.write(authMarker(), MANUAL_AUTH_MARKER);
+    }
+
+    /** Whether the user has switched auth since its last setup, so that guests may reach a keyspace. */
+    public boolean isAuthManual() {
+        try {
+            return Files.readString(authMarker()).equals(MANUAL_AUTH_MARKER);
+        } catch (IOException _) {
+            // An unreadable marker is no proof of a setup.
+            return Files.exists(authMarker());
+        }
     }
 
     /**
-     * Returns the marker file whose presence means that auth has been enabled. Unlike the secrets, it is deleted
+     * Returns the marker file whose presence means that a start leaves auth as it is. Unlike the secrets, it is deleted
      * together with the cluster's data.
      */
     public Path authMarker() {

@@ -101,7 +101,8 @@ class ListenOptionsTest {
     }
 
     private Path listeningCluster(Security security) throws Exception {
-        ClusterSpec spec = ClusterSpec.ANY.withSecurity(security).withListen(Optional.of(ListenAddress.parse("192.0.2.1")));
+        ClusterSpec spec =
+                ClusterSpec.ANY.withSecurity(security).withListen(Optional.of(ListenAddress.parse("192.0.2.1")));
         Path folder = ClusterFixture.prepare(home.resolve("clusters/default"), 1);
         ClusterFiles files = new ClusterFiles(folder);
         files.save(files.record().orElseThrow().with(ClusterSettings.NONE.changedBy(spec)));

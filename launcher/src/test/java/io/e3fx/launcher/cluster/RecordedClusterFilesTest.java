@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RecordedClusterFilesTest {
-    private static final Path RECORDED = Path.of("src/test/resources/release-1.5.0").toAbsolutePath();
+    private static final Path RECORDED =
+            Path.of("src/test/resources/release-1.5.0").toAbsolutePath();
 
     private final ClusterRecord cluster;
     private final ClusterLayout layout;
@@ -28,7 +29,8 @@ class RecordedClusterFilesTest {
     void format4IsReadAndWrittenUnchanged(@TempDir Path folder) throws Exception {
         assertThat(cluster.firstPort()).isEqualTo(4100);
         assertThat(cluster.settings().security()).isEqualTo(new Security(true, true));
-        assertThat(cluster.settings().initialPeerPorts()).isEqualTo(Map.of("etcd1", 2380, "etcd2", 22380, "etcd3", 32380));
+        assertThat(cluster.settings().initialPeerPorts())
+                .isEqualTo(Map.of("etcd1", 2380, "etcd2", 22380, "etcd3", 32380));
 
         new ClusterFiles(folder).save(cluster);
 
@@ -45,6 +47,7 @@ class RecordedClusterFilesTest {
 
     @Test
     void readsTheCauseOfAnExit() {
-        assertThat(ExitCause.read(new MemberExit(layout.member("etcd1")).file())).isEqualTo(ExitCause.UNUSABLE_DATA);
+        assertThat(ExitCause.read(new MemberExit(layout.member("etcd1")).file()))
+                .isEqualTo(ExitCause.UNUSABLE_DATA);
     }
 }

@@ -185,7 +185,8 @@ final class ClusterOptions {
                 .withListen(listen);
         ClusterSettings next = stored.changedBy(wanted);
         // A stored address of an open cluster was stored with --insecure, or the user has disabled auth.
-        boolean isAccepted = insecure || (next.listen().equals(stored.listen()) && stored.security().isOpen());
+        boolean isAccepted = insecure
+                || (next.listen().equals(stored.listen()) && stored.security().isOpen());
         if (next.exposedAddress().isPresent() && next.security().isOpen() && !isAccepted) {
             throw new IllegalArgumentException(
                     "with --listen " + next.exposedAddress().get()

@@ -50,14 +50,14 @@ public record LocalClusterChecks(Console console, Map<String, String> environmen
         try {
             status = cluster.readStatus();
         } catch (ClusterException e) {
-            throw new IllegalArgumentException(outdated(cluster, String.valueOf(e.getMessage())), e);
+            throw new ClusterGoneException(outdated(cluster, String.valueOf(e.getMessage())));
         }
         ClusterAddresses addresses = cluster.addresses(status);
         List<Endpoint> lost = exported.stream()
                 .filter(one -> !addresses.endpoints().contains(one))
                 .toList();
         if (lost.equals(exported)) {
-            throw new IllegalArgumentException(
+            throw new ClusterGoneException(
                     outdated(cluster, status.isRunning() ? "it is no longer at those addresses" : "it is not running"));
         }
         for (Endpoint address : lost) {

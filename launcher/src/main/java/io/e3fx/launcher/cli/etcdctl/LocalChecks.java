@@ -17,11 +17,19 @@ public interface LocalChecks {
         DEFAULT
     }
 
+    /** Has a message for the user. The command exits as it does if no endpoint responds. */
+    final class ClusterGoneException extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        public ClusterGoneException(String message) {
+            super(message);
+        }
+    }
+
     /**
      * Returns options that keep a client of a local cluster away from the ports that other programs have taken.
      *
-     * @throws IllegalArgumentException with a message for the user, if e3fx has set the variable for a cluster that now has
-     *     none of the endpoints
+     * @throws ClusterGoneException if e3fx has set the variable for a cluster that now has none of the endpoints
      */
     default ClientOptions guard(ClientOptions options, List<Endpoint> endpoints, Source source) {
         return options;

@@ -49,15 +49,23 @@ class OldShellTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, etcdctl del --prefix /", "3, etcdctl endpoint health", "2, ctl rm -r /a", "2, etcdctl del a"})
-    void sendsNothingAfterAStopAMoveOrADelete(String api, String line) throws Exception {
+    @CsvSource({
+        "3, etcdctl del --prefix /, 1",
+        "3, etcdctl endpoint health, 1",
+        "2, ctl rm -r /a, 2",
+        "2, ctl --no-sync rm /a, 4",
+        "2, ctl cluster-health, 4",
+        "2, ctl --no-sync member list, 1",
+        "2, etcdctl del a, 1"
+    })
+    void sendsNothingAfterAStopAMoveOrADelete(String api, String line, int status) throws Exception {
         shell.put("ETCDCTL_API", api);
-        assertRejected(line);
+        assertRejected(line, status);
         ClusterFixture.prepare(cluster.folder(), 1);
-        assertRejected(line);
+        assertRejected(line, status);
         cluster.wipe(KnownCluster.Extent.EVERYTHING);
         shell.remove("E3FX_CLUSTER");
-        assertRejected(line);
+        assertRejected(line, status);
     }
 
     @Test
@@ -85,9 +93,9 @@ class OldShellTest {
         assertThat(requests).hasPositiveValue();
     }
 
-    private void assertRejected(String line) {
+    private void assertRejected(String line, int status) {
         CommandRun result = run(line);
-        assertThat(result.status()).isEqualTo(1);
+        assertThat(result.status()).isEqualTo(status);
         assertThat(result.err()).contains("cluster 'demo'", "Nothing was sent");
         assertThat(requests).hasValue(0);
     }

@@ -5,6 +5,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.launcher.cli.etcdctl.LocalChecks;
 import io.e3fx.launcher.cli.terminal.Console;
 import java.io.IOException;
 import java.net.URI;
@@ -173,16 +174,20 @@ public final class CtlCommand implements Callable<Integer> {
     }
 
     private int connectAndRun(Work work, Mode mode) throws InterruptedException {
+        boolean discoversMembers = !connection.noSync() && mode != Mode.GIVEN;
         List<Endpoint> given;
         ClientOptions options;
         try {
             given = connection.endpoints();
             options = connection.clientOptions(console);
+        } catch (LocalChecks.ClusterGoneException e) {
+            console.err().println(e.getMessage());
+            return discoversMembers ? CtlExitCode.BAD_CONNECTION : failedRequestStatus(mode);
         } catch (IOException | IllegalArgumentException e) {
             console.err().println(e.getMessage());
             return CtlExitCode.BAD_ARGUMENTS;
         }
-        if (connection.noSync() || mode == Mode.GIVEN) {
+        if (!discoversMembers) {
             return runOnEndpoints(work, mode, given, options);
         }
         debug("start to sync cluster using endpoints(" + joined(given, ",") + ")");
@@ -242,12 +247,16 @@ public final class CtlCommand implements Callable<Integer> {
                     console.err().println("Try: " + commandName() + " --help");
                     yield CtlExitCode.BAD_ARGUMENTS;
                 }
-                case DEADLINE -> mode == Mode.CLUSTER ? CtlExitCode.FAILED : CtlExitCode.SERVER_ERROR;
+                case DEADLINE -> failedRequestStatus(mode);
             };
         } catch (IOException e) {
             console.err().println("Error:  " + e.getMessage());
             return CtlExitCode.FAILED;
         }
+    }
+
+    private static int failedRequestStatus(Mode mode) {
+        return mode == Mode.CLUSTER ? CtlExitCode.FAILED : CtlExitCode.SERVER_ERROR;
     }
 
     private String commandName() {

@@ -2,6 +2,7 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import atlantafx.base.controls.Notification;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.LocalClusterControl;
@@ -161,6 +162,16 @@ class LocalTabTest extends KitWindow {
         driver.expect("Home", () -> driver.showsPartly("Free disk space") && !driver.showsPartly("Stopped"));
         driver.click("#start-local");
         driver.requireLive(ApiVersion.V3);
+    }
+
+    @Test
+    void notificationHasAParagraphForEachFailedMember() {
+        control.crash(new ProcessState.Failed(OptionalInt.of(1), List.of("e3fx node: corrupt"), Optional.empty()));
+        control.execute(new ClusterCommand.Start(List.of("m1")));
+        driver.advance(Duration.ofSeconds(3));
+
+        Notification toast = driver.robot().lookup(".toasts .notification").query();
+        assertThat(toast.getMessage()).matches("m2 exited .*\n\nm3 exited .*");
     }
 
     @Test

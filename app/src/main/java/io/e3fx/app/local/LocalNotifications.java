@@ -24,7 +24,7 @@ public final class LocalNotifications {
             if (lines.isEmpty() || isWelcome.getAsBoolean()) {
                 return;
             }
-            String message = String.join("\n", lines);
+            String message = String.join("\n\n", lines);
             if (local.hasBusyPort()) {
                 host.warn(message, texts.get("local.move"), move);
             } else {

@@ -6,11 +6,9 @@ import io.e3fx.app.format.ValueLines;
 import io.e3fx.app.ui.diff.Sections.Span;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -92,11 +90,6 @@ public record Merge(List<Part> parts, boolean isByField) {
         private final List<ValueLines.Hunk> theirHunks;
         private final List<Part> parts = new ArrayList<>();
         private final Deque<Span> ambiguous;
-
-        // Each side's lines that add a field which the other side adds too. Taking both would give the field twice.
-        private final BitSet myDuplicates = new BitSet();
-        private final BitSet theirDuplicates = new BitSet();
-
         private int myNext;
         private int theirNext;
 
@@ -110,19 +103,6 @@ public record Merge(List<Part> parts, boolean isByField) {
             spans.addAll(new AmbiguousLines(base, theirs).editedBy(myHunks, theirHunks));
             spans.sort(Comparator.comparingInt(Span::from));
             this.ambiguous = new ArrayDeque<>(spans);
-            findDuplicates();
-        }
-
-        private void findDuplicates() {
-            Sections before = new Sections(base);
-            Map<Sections.Field, Integer> theirFields = new Sections(theirs).fieldsAddedTo(before);
-            new Sections(mine).fieldsAddedTo(before).forEach((field, myLine) -> {
-                Integer theirLine = theirFields.get(field);
-                if (theirLine != null) {
-                    myDuplicates.set(myLine);
-                    theirDuplicates.set(theirLine);
-                }
-            });
         }
 
         Merge merge() {
@@ -168,13 +148,11 @@ public record Merge(List<Part> parts, boolean isByField) {
             }
             List<String> myLines = side(mine, myHunks, myFirst, myNext, start, end);
             List<String> theirLines = side(theirs, theirHunks, theirFirst, theirNext, start, end);
-            boolean addsDuplicate = addsAny(myHunks.subList(myFirst, myNext), myDuplicates)
-                    || addsAny(theirHunks.subList(theirFirst, theirNext), theirDuplicates);
             if (myLines.equals(theirLines)) {
                 settle(Origin.BOTH, myLines);
-            } else if (theirFirst == theirNext && !addsDuplicate) {
+            } else if (theirFirst == theirNext) {
                 settle(Origin.MINE, myLines);
-            } else if (myFirst == myNext && !addsDuplicate) {
+            } else if (myFirst == myNext) {
                 settle(Origin.THEIRS, theirLines);
             } else {
                 parts.add(conflict(
@@ -184,11 +162,6 @@ public record Merge(List<Part> parts, boolean isByField) {
                         isAmbiguous));
             }
             return end;
-        }
-
-        private static boolean addsAny(List<ValueLines.Hunk> hunks, BitSet lines) {
-            return hunks.stream()
-                    .anyMatch(hunk -> !lines.get(hunk.newFrom(), hunk.newTo()).isEmpty());
         }
 
         private static Part conflict(String base, String mine, String theirs, boolean isAmbiguous) {

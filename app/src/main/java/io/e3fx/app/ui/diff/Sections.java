@@ -7,8 +7,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The sections of a text in any format. A line's headings are the {@code [section]} and the less indented lines above
@@ -26,17 +24,11 @@ final class Sections {
     /** Sections with equal headings. Their lines do not show which of them they belong to. */
     record SectionList(long heading, Span lines) {}
 
-    /** The name of a {@code name: value} line, and its section. */
-    record Field(long section, String name) {}
-
     private record Heading(int line, int indent, long path) {}
 
     /** The section of top-level lines, which each YAML document repeats. Comments and blank lines have the path 0. */
     private static final long ROOT = 1;
 
-    private static final Pattern FIELD = Pattern.compile("\\s*+([^\\s:#-][^\\s:]*+):(\\s|$)");
-
-    private final List<String> lines;
     private final long[] sections;
     private final long[] paths;
     private final Map<Long, Integer> occurrences = new HashMap<>(Map.of(ROOT, 1));
@@ -45,7 +37,6 @@ final class Sections {
     private final Map<Long, Span> extents = new HashMap<>();
 
     Sections(List<String> lines) {
-        this.lines = lines;
         sections = new long[lines.size()];
         paths = new long[lines.size()];
         Deque<Heading> headings = new ArrayDeque<>(List.of(new Heading(0, Integer.MIN_VALUE, ROOT)));
@@ -80,25 +71,6 @@ final class Sections {
 
     boolean has(long section) {
         return extents.containsKey(section);
-    }
-
-    /** Returns the line of each field that {@code base} lacks, in the sections that both texts have exactly once. */
-    Map<Field, Integer> fieldsAddedTo(Sections base) {
-        Map<Field, Integer> added = fields();
-        added.keySet().removeAll(base.fields().keySet());
-        added.keySet().removeIf(field -> count(field.section()) != 1 || base.count(field.section()) != 1);
-        return added;
-    }
-
-    private Map<Field, Integer> fields() {
-        Map<Field, Integer> fields = new HashMap<>();
-        for (int i = 0; i < lines.size(); i++) {
-            Matcher field = FIELD.matcher(lines.get(i));
-            if (field.lookingAt()) {
-                fields.put(new Field(sections[i], field.group(1)), i);
-            }
-        }
-        return fields;
     }
 
     /** Returns the lists of the headings that are repeated in either text. Those that overlap or touch are joined. */

@@ -1,11 +1,11 @@
 package io.e3fx.app;
 
-import io.e3fx.app.session.connection.WriteCaution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.cluster.health.MemberComparisonTool;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.auth.Accounts;

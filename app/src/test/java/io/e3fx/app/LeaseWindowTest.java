@@ -1,6 +1,5 @@
 package io.e3fx.app;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.cluster.leases.LeasesTool;
@@ -15,6 +14,7 @@ import io.e3fx.client.lease.Lease;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.testkit.SentRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import javafx.scene.control.Labeled;
@@ -158,8 +158,11 @@ class LeaseWindowTest extends KitWindow {
         driver.click("#ttl-set");
         driver.expect("the TTL", () -> timeLeft().startsWith("5 min"));
         List<Number> moves = new ArrayList<>();
-        driver.robot().interact(() -> driver.workspace().lookup("#ttl-remove").layoutYProperty()
-                .addListener((_, _, y) -> moves.add(y)));
+        driver.robot()
+                .interact(() -> driver.workspace()
+                        .lookup("#ttl-remove")
+                        .layoutYProperty()
+                        .addListener((_, _, y) -> moves.add(y)));
 
         driver.click("#ttl-more-600");
         driver.expect("the longer TTL", () -> timeLeft().startsWith("15 min"));

@@ -1,20 +1,18 @@
 package io.e3fx.app.shell;
 
-import javafx.scene.input.KeyEvent;
-import javafx.scene.input.KeyCombination;
-import io.e3fx.app.ui.Shortcuts;
-import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.StartView;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.workspace.ClusterPages;
 import io.e3fx.app.shell.workspace.RunningTasks;
 import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.icons.Icon;
@@ -30,6 +28,8 @@ import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.control.Tab;
 import javafx.scene.control.TabPane;
+import javafx.scene.input.KeyCombination;
+import javafx.scene.input.KeyEvent;
 import javafx.util.Subscription;
 
 /** The window's tabs: a permanent one for the welcome page, and one for each cluster. */

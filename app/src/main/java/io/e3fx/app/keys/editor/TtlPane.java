@@ -1,6 +1,5 @@
 package io.e3fx.app.keys.editor;
 
-import javafx.scene.Node;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.editor.TtlViewModel.State;
 import io.e3fx.app.session.ClusterLeases;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;

@@ -140,7 +140,8 @@ final class EmptyKeyspace extends VBox {
             title.setText(texts.get(isRunning ? "empty.running" : "empty.title"));
             sentence.setText(texts.get(api == ApiVersion.V2 ? "directory.empty.sentence" : "empty.sentence"));
         }
-        boolean statesFact = other.isPresent() || api == ApiVersion.V2 || cluster.session().isSnapshot();
+        boolean statesFact =
+                other.isPresent() || api == ApiVersion.V2 || cluster.session().isSnapshot();
         boolean suggestsKey = isReachable && !isRunning && !newKey.isDisable();
         Nodes.show(sentence, statesFact || suggestsKey);
         Nodes.toggleStyleClass(head, "running", isRunning && other.isEmpty());

@@ -3,16 +3,16 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.os.OperatingSystem;
+import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The Java runtime and the jars that run a member. Immutable.
@@ -124,16 +124,12 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
         return launcherJar().map(Path::getParent).map(folder -> folder.resolveSibling("node"));
     }
 
+    /** Reads the class path, because the code source of a class from an AOT cache is where the cache was trained. */
     private static Optional<Path> launcherJar() {
-        CodeSource source = NodeRuntime.class.getProtectionDomain().getCodeSource();
-        if (source == null) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(Path.of(source.getLocation().toURI()));
-        } catch (URISyntaxException e) {
-            return Optional.empty();
-        }
+        return Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1))
+                .filter(entry -> new File(entry).getName().matches("launcher-.*[.]jar"))
+                .map(entry -> Path.of(entry).toAbsolutePath())
+                .findFirst();
     }
 
     private static Optional<Path> nodeJar(Path folder) {

@@ -73,17 +73,24 @@ class FirstScreenTest extends KitWindow {
         driver.expect("the key", () -> driver.isLive(ApiVersion.V2) && driver.shows("Hello foo"));
     }
 
-    @Test
-    void resetUndoesOnlyAnAutomaticSwitchToV2() {
+    @ParameterizedTest
+    @ValueSource(strings = {"#api-v2", "#api-v3"})
+    void resetReturnsToV3UntilAV2KeyArrives(String selected) {
         writeV2Key();
-        reset();
+        driver.click(selected);
+        reset(() -> {});
         driver.requireLive(ApiVersion.V3);
 
         writeV2Key();
         driver.requireLive(ApiVersion.V2);
-        driver.click("#api-v2");
-        reset();
-        driver.requireLive(ApiVersion.V2);
+    }
+
+    @Test
+    void restoreOfOnlyV2KeysShowsThem() {
+        writeV2Key();
+        reset(() -> cluster.putV2("/foo", "restored"));
+
+        driver.expect("the key", () -> driver.isLive(ApiVersion.V2) && driver.shows("restored"));
     }
 
     @ParameterizedTest
@@ -116,10 +123,11 @@ class FirstScreenTest extends KitWindow {
         driver.expect("the offer", () -> driver.isLive(ApiVersion.V3) && driver.shows("1 key in v2"));
     }
 
-    private void reset() {
+    private void reset(Runnable seed) {
         control.execute(new ClusterCommand.Down());
         driver.advance(POLLS);
         cluster = kit.cluster(3);
+        seed.run();
         control.reset(cluster);
         control.execute(new ClusterCommand.Start(List.of("m1", "m2", "m3")));
         driver.advance(POLLS);

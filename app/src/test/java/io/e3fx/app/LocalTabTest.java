@@ -98,6 +98,7 @@ class LocalTabTest extends KitWindow {
         reset();
         start();
 
+        driver.switchTo(ApiVersion.V2);
         assertThat(driver.workspace().editor().draftKeys()).containsExactly(KEY);
         driver.switchTo(ApiVersion.V3);
         assertThat(driver.workspace().cluster().bookmarks().pathsProperty().get())

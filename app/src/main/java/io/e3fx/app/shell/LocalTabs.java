@@ -201,8 +201,10 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         boolean isMain = window.tabs().mainOf(cluster).equals(Optional.of(old));
         Optional<ConnectionSettings> access =
                 isMain ? access(cluster) : Optional.of(connection(cluster).bind(old.access()));
-        boolean wasReset = connection(cluster).isOutdated(old.access());
-        boolean returnsToV3 = isMain && wasReset && settingsStore.forgetAutomaticKeyspace(old.access());
+        boolean returnsToV3 = isMain && connection(cluster).isOutdated(old.access());
+        if (returnsToV3) {
+            settingsStore.forgetKeyspace(old.access());
+        }
         ApiVersion api = returnsToV3 ? ApiVersion.V3 : old.access().api();
         access.ifPresent(next -> window.tabs().replace(old, () -> window.pages(next.with(api), cluster)));
         focusIfSelected(cluster);

@@ -20,8 +20,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Updates {@link Security#auth} in {@code cluster.json}, the only record of whether a cluster has auth. The caller need
- * not own the cluster. Immutable.
+ * Records that a cluster's auth was enabled or disabled. The caller need not own the cluster. Immutable.
+ *
+ * <p>Four files hold that state:
+ * <ul>
+ * <li>{@code cluster.json}: whether the cluster should have auth ({@link Security#auth})
+ * <li>{@code auth-enabled}: whether a start or the user has set up auth in the current data; a reset deletes it
+ * <li>the {@linkplain LocalAccess#passwordFile password file}: root's password, which outlasts Disable and a reset
+ * <li>{@code default-api}: the API that {@code env} selected before the first change
+ * </ul>
  *
  * @param folder the cluster's directory
  */

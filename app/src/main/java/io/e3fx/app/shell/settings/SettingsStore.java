@@ -9,11 +9,9 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.RecentExports;
 import io.e3fx.client.ApiVersion;
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -43,10 +41,6 @@ public final class SettingsStore {
     private final ObjectProperty<Optional<Settings.Bounds>> windowBounds;
     private final ObjectProperty<Settings.Dividers> dividers;
     private final ObjectProperty<KnownClusters> clusters;
-
-    /** The IDs of the local clusters that the app, not the user, has switched to v2 since it started. */
-    private final Set<String> switchedAutomatically = new HashSet<>();
-
     private volatile Settings settings;
     private boolean hasWarned;
 
@@ -151,19 +145,12 @@ public final class SettingsStore {
         clusters.set(clusters.get()
                 .withoutKeyspace(address)
                 .withKeyspace(access.localId().orElse(address), access.api()));
-        access.localId().ifPresent(switchedAutomatically::remove);
     }
 
-    /** Notes that the keyspace that was stored last is not the user's selection. */
-    public void markKeyspaceAutomatic(ConnectionSettings access) {
-        access.localId().ifPresent(switchedAutomatically::add);
-    }
-
-    /** Forgets a local cluster's keyspace if it is marked as automatic, and returns whether it was. */
-    public boolean forgetAutomaticKeyspace(ConnectionSettings access) {
-        Optional<String> id = access.localId().filter(switchedAutomatically::remove);
-        id.ifPresent(local -> clusters.set(clusters.get().withoutKeyspace(local)));
-        return id.isPresent();
+    /** Forgets which keyspace of a local cluster was selected. */
+    public void forgetKeyspace(ConnectionSettings access) {
+        KnownClusters rest = clusters.get().withoutKeyspace(access.storageKeys().getFirst());
+        clusters.set(access.localId().map(rest::withoutKeyspace).orElse(rest));
     }
 
     /**

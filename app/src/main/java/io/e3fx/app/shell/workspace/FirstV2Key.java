@@ -31,7 +31,6 @@ final class FirstV2Key {
             boolean hasSelectedV3 = settings.withLastKeyspace(v2).api() == ApiVersion.V3;
             if (isLookedAt && !hasSelectedV3 && !isBusy(page.host().window())) {
                 commands.run(AppCommand.OTHER_API);
-                settings.markKeyspaceAutomatic(v2);
             }
         };
         page.scope().add(page.counts().subscribe((before, now) -> {

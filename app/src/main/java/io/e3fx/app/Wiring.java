@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.app.connect.KeychainPasswords;
 import io.e3fx.app.diagnostics.AppLog;
 import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.local.ClusterControl;
@@ -51,16 +52,24 @@ public final class Wiring {
      * @param settings the settings loaded from {@link #settingsFile}
      */
     public Wiring(Stage stage, Optional<Path> home, Settings settings) {
-        this(stage, home, settings, Environment.SYSTEM, FxMailbox.onPulse(), LocalClusterControl::new);
+        this(
+                stage,
+                home,
+                settings,
+                Environment.SYSTEM,
+                FxMailbox.onPulse(),
+                new KeychainPasswords(),
+                LocalClusterControl::new);
     }
 
-    /** Builds the application with injected time, threads, network and local clusters. */
+    /** Builds the application with injected time, threads, network, keychain and local clusters. */
     Wiring(
             Stage stage,
             Optional<Path> home,
             Settings settings,
             Environment environment,
             FxMailbox mailbox,
+            KeychainPasswords passwords,
             BiFunction<Path, ClusterTexts, ClusterControl> controls) {
         executor = environment.scheduler().executor("background");
         Background background = new Background(executor, mailbox);
@@ -98,7 +107,7 @@ public final class Wiring {
         choices.formatsJsonProperty().set(settings.formatsJson());
         choices.formatsJsonProperty().subscribe(settingsStore::rememberFormatsJson);
         log = newLog(home, environment.scheduler());
-        window = new MainWindow(stage, clusters, theme, settingsStore, context, log);
+        window = new MainWindow(stage, clusters, theme, settingsStore, passwords, context, log);
     }
 
     static AppLog newLog(Optional<Path> home, InstantSource clock) {

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.app.connect.MemoryKeychain;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.LocalClusterControl;
@@ -33,6 +34,9 @@ abstract class KitWindow {
     /** A single-member cluster. A test may replace it before connecting. */
     TestCluster cluster = kit.cluster();
 
+    /** Outlives a restart of the app. */
+    final MemoryKeychain keychain = new MemoryKeychain();
+
     @TempDir
     Path home;
 
@@ -52,6 +56,7 @@ abstract class KitWindow {
                     settings,
                     kit.environment(),
                     FxExtension.mailbox(kit.clock()),
+                    keychain.passwords(),
                     this::localCluster);
             wiring.window().show();
         });

@@ -185,6 +185,7 @@ class V2WindowTest extends KitWindow {
                 Settings.defaults(),
                 kit.environment(),
                 FxExtension.mailbox(kit.clock()),
+                keychain.passwords(),
                 this::localCluster));
         Workspace first = FxExtension.onFx(() -> openRemote(elsewhere, cluster.url()));
         editList(first, "one, by the first\ntwo\nthree\nfour\nfive\n");

@@ -1,32 +1,35 @@
 package io.e3fx.app.connect;
 
-import com.github.javakeyring.Keyring;
-import com.github.javakeyring.PasswordAccessException;
 import io.e3fx.app.session.connection.ShownErrors;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /** Stores connection passwords in the system keychain. Blocks, so do not use it on the FX thread. Stateless. */
-// Suppresses the warning that Keyring.close(), which declares Exception, could throw InterruptedException.
-@SuppressWarnings("try")
 public final class KeychainPasswords {
 
-    private static final String APPLICATION = "e3fx";
+    private final Callable<Keychain> open;
 
-    public KeychainPasswords() {}
+    public KeychainPasswords() {
+        this(SystemKeychain::new);
+    }
+
+    KeychainPasswords(Callable<Keychain> open) {
+        this.open = open;
+    }
 
     /** Returns the form with its missing passwords filled in from the keychain. */
     public ConnectForm fill(ConnectForm form) {
-        try (Keyring keychain = Keyring.create()) {
+        try (Keychain keychain = open.call()) {
             return form.withPasswords(
                     KeychainEdit.userEntry(form)
                             .filter(_ -> form.password().isEmpty())
-                            .flatMap(entry -> find(keychain, entry))
+                            .flatMap(keychain::find)
                             .orElse(form.password()),
                     KeychainEdit.keyEntry(form)
                             .filter(_ -> form.files().password().isEmpty())
-                            .flatMap(entry -> find(keychain, entry))
+                            .flatMap(keychain::find)
                             .orElse(form.files().password()));
         } catch (Exception | LinkageError _) {
             return form;
@@ -42,23 +45,23 @@ public final class KeychainPasswords {
         if (edit.isEmpty()) {
             return Optional.of(Map.of());
         }
-        try (Keyring keychain = Keyring.create()) {
+        try (Keychain keychain = open.call()) {
             for (var entry : edit.stored().entrySet()) {
-                keychain.setPassword(APPLICATION, entry.getKey(), entry.getValue());
+                keychain.store(entry.getKey(), entry.getValue());
             }
             Map<String, String> deleted = new HashMap<>();
             for (String entry : edit.deleted()) {
-                Optional<String> password = find(keychain, entry);
+                Optional<String> password = keychain.find(entry);
                 if (password.isEmpty()) {
                     continue;
                 }
                 String newName = edit.moved().get(entry);
-                if (newName != null && find(keychain, newName).isEmpty()) {
-                    keychain.setPassword(APPLICATION, newName, password.get());
+                if (newName != null && keychain.find(newName).isEmpty()) {
+                    keychain.store(newName, password.get());
                 }
-                keychain.deletePassword(APPLICATION, entry);
+                keychain.delete(entry);
                 // The library ignores the Secret Service's errors.
-                if (find(keychain, entry).isPresent()) {
+                if (keychain.find(entry).isPresent()) {
                     return Optional.empty();
                 }
                 deleted.put(entry, password.get());
@@ -66,14 +69,6 @@ public final class KeychainPasswords {
             return Optional.of(Map.copyOf(deleted));
         } catch (Exception | LinkageError failure) {
             ShownErrors.logCause(failure);
-            return Optional.empty();
-        }
-    }
-
-    private static Optional<String> find(Keyring keychain, String account) {
-        try {
-            return Optional.ofNullable(keychain.getPassword(APPLICATION, account));
-        } catch (PasswordAccessException _) {
             return Optional.empty();
         }
     }

@@ -58,6 +58,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     ConnectionCommands(
             PageHost host,
             SettingsStore settingsStore,
+            KeychainPasswords passwords,
             PageContext context,
             BiConsumer<ConnectionSettings, Connection> show,
             Predicate<Connection> selectTab,
@@ -68,7 +69,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         this.show = show;
         this.selectTab = selectTab;
         this.onEdited = onEdited;
-        this.keychain = new KeychainUpdates(new KeychainPasswords(), this::all, host, context);
+        this.keychain = new KeychainUpdates(passwords, this::all, host, context);
         this.memberOffer = new MemberOffer(
                 host,
                 context,
@@ -80,6 +81,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 host,
                 context,
                 tunnels,
+                passwords,
                 settingsStore.connectionsProperty(),
                 saved -> store(nameOf(saved), saved),
                 (failed, target) -> dialog(nameOf(failed), target, _ -> {}));

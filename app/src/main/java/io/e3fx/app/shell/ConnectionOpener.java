@@ -48,7 +48,7 @@ final class ConnectionOpener {
     private final ObservableValue<List<Connection>> saved;
     private final Consumer<Connection> store;
     private final Dialogs dialogs;
-    private final KeychainPasswords passwords = new KeychainPasswords();
+    private final KeychainPasswords passwords;
     private final ObservableList<Attempt> attempts = FXCollections.observableArrayList();
 
     /**
@@ -60,12 +60,14 @@ final class ConnectionOpener {
             PageHost host,
             PageContext context,
             Tunnels tunnels,
+            KeychainPasswords passwords,
             ObservableValue<List<Connection>> saved,
             Consumer<Connection> store,
             Dialogs dialogs) {
         this.host = host;
         this.context = context;
         this.tunnels = tunnels;
+        this.passwords = passwords;
         this.saved = saved;
         this.store = store;
         this.dialogs = dialogs;

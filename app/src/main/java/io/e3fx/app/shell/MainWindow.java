@@ -2,6 +2,7 @@ package io.e3fx.app.shell;
 
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.connect.Connection;
+import io.e3fx.app.connect.KeychainPasswords;
 import io.e3fx.app.connect.snapshot.OpenSnapshotDialog;
 import io.e3fx.app.connect.snapshot.SnapshotDrop;
 import io.e3fx.app.diagnostics.AppLog;
@@ -100,6 +101,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
             LocalClusters clusters,
             Theme theme,
             SettingsStore settingsStore,
+            KeychainPasswords passwords,
             PageContext context,
             AppLog log) {
         this.stage = stage;
@@ -114,7 +116,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         this.statusLine = new StatusLine(context);
         this.diagnostics = new Diagnostics(log, this, context);
         this.connections = new ConnectionCommands(
-                this, settingsStore, context, this::openRemote, this::selectTabOf, this::connectionEdited);
+                this, settingsStore, passwords, context, this::openRemote, this::selectTabOf, this::connectionEdited);
         this.welcome = new WelcomePage(
                 clusters,
                 local,

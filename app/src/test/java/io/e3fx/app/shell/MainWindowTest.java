@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.LayoutCheck;
 import io.e3fx.app.connect.ConnectionsView;
+import io.e3fx.app.connect.MemoryKeychain;
 import io.e3fx.app.diagnostics.AppLog;
 import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.local.ClusterTexts;
@@ -96,7 +97,8 @@ class MainWindowTest {
         clusters = new LocalClusters(new ClusterHome(folder), _ -> control, new ClusterTexts(texts), background);
         local = clusters.defaultCluster();
         settingsStore = new SettingsStore(new SettingsFile(folder), Settings.defaults(), background, _ -> {});
-        window = new MainWindow(stage, clusters, theme, settingsStore, context, new AppLog(folder, kit.clock()));
+        AppLog log = new AppLog(folder, kit.clock());
+        window = new MainWindow(stage, clusters, theme, settingsStore, new MemoryKeychain().passwords(), context, log);
         stage.setWidth(1000);
         stage.setHeight(640);
         window.show();

@@ -53,7 +53,8 @@ final class KitChannel implements HttpChannel, GrpcChannel {
                         body.getBytes(StandardCharsets.UTF_8).length));
         request.headers().forEach((name, value) -> text.append(name + ": " + value + "\r\n"));
         Roundtrip roundtrip = begin(
-                new SentRequest(member, request.method(), request.target(), body, Optional.empty()), responseBody);
+                new SentRequest(member, request.method(), request.target(), request.headers(), body, Optional.empty()),
+                responseBody);
         roundtrip.toMember(() -> roundtrip.onEnd(member.server().serve(text + "\r\n" + body, roundtrip)));
         return roundtrip.awaitHead(kit.clock(), timeout);
     }
@@ -159,8 +160,8 @@ final class KitChannel implements HttpChannel, GrpcChannel {
             var requests = start.messages().stream()
                     .map(framed -> server.parse(path, framed))
                     .toList();
-            first = new SentRequest(
-                    member, path.substring(path.lastIndexOf('/') + 1), path, "", Optional.of(requests.getFirst()));
+            String method = path.substring(path.lastIndexOf('/') + 1);
+            first = new SentRequest(member, method, path, Map.of(), "", Optional.of(requests.getFirst()));
             responses = new BodyStream(kit.clock(), start.idleTimeout());
             responses.idleTimeout(Optional.of(start.idleTimeout()).filter(Duration::isPositive));
             roundtrip = begin(first, responses);

@@ -269,12 +269,20 @@ public final class TestCluster {
     /** Creates a v3 user with a role of the same name, which may read and write these prefixes. */
     public Credentials addUser(String name, String... prefixes) {
         Credentials user = new Credentials(name, name + "-password");
-        commit(new V3AuthChange.AddUser(
-                name, Optional.of(new V3PasswordHash(BCrypt.hashpw(user.password(), BCrypt.gensalt(BCRYPT_COST))))));
+        commit(new V3AuthChange.AddUser(name, Optional.of(hash(user.password()))));
         commit(new V3AuthChange.AddRole(name));
         commit(new V3AuthChange.GrantRole(name, name));
         Stream.of(prefixes).forEach(prefix -> grant(name, V3Permission.Type.READWRITE, prefix));
         return user;
+    }
+
+    /** Changes a v3 user's password, which invalidates that user's tokens. */
+    public void changePassword(String user, String password) {
+        commit(new V3AuthChange.ChangePassword(user, hash(password)));
+    }
+
+    private static V3PasswordHash hash(String password) {
+        return new V3PasswordHash(BCrypt.hashpw(password, BCrypt.gensalt(BCRYPT_COST)));
     }
 
     public void grant(String role, V3Permission.Type access, String prefix) {

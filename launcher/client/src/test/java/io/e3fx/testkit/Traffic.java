@@ -70,6 +70,13 @@ public final class Traffic {
         return hold;
     }
 
+    /** The members execute all further requests, but the responses are held until they are released. */
+    public Hold holdResponses() {
+        Hold hold = new Hold();
+        rules.add(new Rule(_ -> true, false, (_, roundtrip) -> roundtrip.holdResponse(hold)));
+        return hold;
+    }
+
     /** The next matching request is delayed. It is executed on release, even if the client has given up. */
     public Hold holdNextRequest(Predicate<SentRequest> filter) {
         Hold hold = new Hold();

@@ -48,6 +48,12 @@ final class CheckList extends VBox {
         }
     }
 
+    /** Removes the steps. Their findings stay, because the user may be following their advice. */
+    void showOnlyAdvice() {
+        steps.getChildren().setAll(Nodes.label(texts.get("check.outdated"), "step-title"));
+        Nodes.show(this, getChildren().size() > 1);
+    }
+
     private void addDone(CheckStep step, CheckResult.Step what) {
         switch (what) {
             case CheckResult.Step.Passed passed ->

@@ -73,7 +73,7 @@ public final class ConnectDialog extends RequestDialog {
         addButton(texts.get("connection.save"), this::save).setId("connection-save");
         addButton(texts.get("connection.test"), this::test).setId("connect-test");
         offer = Nodes.row("connect-row", Nodes.grow(otherMembers), ui.button("addMembers", Icon.ADD, this::addMembers));
-        fields.onTargetChanged(model::withdrawOffer);
+        fields.onEdit(model::edited);
         scope().add(model.otherMembersProperty().subscribe(this::showOffer));
         buttons = Nodes.row("connect-row", remedies, cancelCheck, useAddresses, openAnyway);
         append(fields, list, offer, buttons);
@@ -272,6 +272,9 @@ public final class ConnectDialog extends RequestDialog {
 
         list.show(model.resultProperty().get(), isChecking, model.usesTunnel());
         Nodes.show(list, isChecking || isDone);
+        if (model.phaseProperty().get() == ConnectViewModel.Phase.OUTDATED) {
+            list.showOnlyAdvice();
+        }
         Nodes.show(buttons, isChecking || isDone);
         Nodes.show(cancelCheck, isChecking);
         Nodes.show(openAnyway, model.accessIgnoringFindings().isPresent());
@@ -285,7 +288,7 @@ public final class ConnectDialog extends RequestDialog {
         showError(error.map(wrong -> texts.get("connect.wrong." + wrong.field(), wrong.details()))
                 .orElse(""));
         action().setDisable(isChecking);
-        if (list.isVisible()) {
+        if (isChecking || isDone) {
             scrollToEnd();
         }
     }

@@ -159,9 +159,9 @@ final class ConnectFields extends VBox {
         reveal(Setting.NAME);
     }
 
-    /** Calls back when an input changes that decides which cluster is meant. */
-    void onTargetChanged(Runnable changed) {
-        List.of(address, ssh, command).forEach(input -> input.textProperty().subscribe((_, _) -> changed.run()));
+    /** Reports the form after any input has changed. */
+    void onEdit(Consumer<ConnectForm> edited) {
+        sections.onEdit(() -> edited.accept(connection().form()));
     }
 
     void setAddresses(String urls) {

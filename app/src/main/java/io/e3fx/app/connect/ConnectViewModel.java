@@ -32,7 +32,9 @@ public final class ConnectViewModel implements AutoCloseable {
         /** No check has run, or the last one was cancelled. */
         IDLE,
         CHECKING,
-        DONE
+        DONE,
+        /** The form was edited after its check. The result is only advice. */
+        OUTDATED
     }
 
     /** A validation error in one field of the form. */
@@ -46,7 +48,7 @@ public final class ConnectViewModel implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Optional<FieldError>> fieldError =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<List<Endpoint>> otherMembers = new ReadOnlyObjectWrapper<>(List.of());
-    private boolean offersMembers;
+    private Optional<ConnectForm> checkedForm = Optional.empty();
     private Subscription running = Subscription.EMPTY;
     private int run;
     private boolean usesTunnel;
@@ -77,10 +79,13 @@ public final class ConnectViewModel implements AutoCloseable {
         return otherMembers.getReadOnlyProperty();
     }
 
-    /** Offers no members until the next check, because the form may now mean another cluster. */
-    void withdrawOffer() {
-        offersMembers = false;
-        otherMembers.set(List.of());
+    /** Discards the running or finished check, unless it is the check of this form. Its tunnel stays open. */
+    void edited(ConnectForm form) {
+        if (checkedForm.isEmpty() || checkedForm.get().equals(form)) {
+            return;
+        }
+        stop();
+        fieldError.set(Optional.empty());
     }
 
     /** Starts a check, and calls {@code onUsable} if it passes without warnings. */
@@ -88,7 +93,7 @@ public final class ConnectViewModel implements AutoCloseable {
         cancel();
         int runId = ++run;
         usesTunnel = form.hasTunnel();
-        offersMembers = true;
+        checkedForm = Optional.of(form);
         checked = Optional.empty();
         fieldError.set(Optional.empty());
         result.set(CheckResult.NOTHING);
@@ -102,14 +107,21 @@ public final class ConnectViewModel implements AutoCloseable {
     }
 
     public void cancel() {
-        run++;
-        withdrawOffer();
         tunnel.close();
+        stop();
+    }
+
+    private void stop() {
+        run++;
+        checkedForm = Optional.empty();
+        otherMembers.set(List.of());
         running.unsubscribe();
         running = Subscription.EMPTY;
-        if (phase.get() == Phase.CHECKING) {
-            phase.set(Phase.IDLE);
-        }
+        phase.set(
+                switch (phase.get()) {
+                    case IDLE, CHECKING -> Phase.IDLE;
+                    case DONE, OUTDATED -> Phase.OUTDATED;
+                });
     }
 
     /**
@@ -199,10 +211,9 @@ public final class ConnectViewModel implements AutoCloseable {
         }
         boolean isSplit = outcome.result().step(CheckStep.MEMBERS).orElse(null)
                 instanceof CheckResult.Step.Warned(var _, ConnectionFinding.DifferentClusters _);
-        if (offersMembers && outcome.result().isUsable() && !isSplit) {
+        if (checkedForm.isPresent() && outcome.result().isUsable() && !isSplit) {
             ConnectionSettings access = checked.orElseThrow();
-            running = background.runInterruptibly(
-                    () -> OtherMembers.find(access), found -> otherMembers.set(offersMembers ? found : List.of()));
+            running = background.runInterruptibly(() -> OtherMembers.find(access), otherMembers::set);
         }
     }
 

@@ -24,6 +24,7 @@ final class Sections extends TabPane {
     private final Controls ui;
     private final List<Section> sections = new ArrayList<>();
     private Optional<Node> invalid = Optional.empty();
+    private Runnable onEdit = () -> {};
 
     Sections(Controls ui) {
         this.ui = ui;
@@ -40,6 +41,11 @@ final class Sections extends TabPane {
         collectInputs(tab.getContent(), section.inputs());
         sections.add(section);
         getTabs().add(tab);
+    }
+
+    /** Calls back after any input has changed. */
+    void onEdit(Runnable edited) {
+        onEdit = edited;
     }
 
     /** Opens the input's section, and focuses the input. */
@@ -59,7 +65,10 @@ final class Sections extends TabPane {
     }
 
     private void collectInputs(Node node, List<Node> inputs) {
-        Runnable changed = () -> markInvalid(invalid.filter(input -> !inputs.contains(input)));
+        Runnable changed = () -> {
+            markInvalid(invalid.filter(input -> !inputs.contains(input)));
+            onEdit.run();
+        };
         switch (node) {
             case TextInputControl text -> text.textProperty().subscribe((_, _) -> changed.run());
             case CheckBox box -> box.selectedProperty().subscribe((_, _) -> changed.run());

@@ -14,6 +14,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.MemberFlags;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
@@ -28,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TextArea;
@@ -415,6 +417,45 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
         robot.interact(() -> robot.lookup("#check-anyway").queryButton().fire());
         expect(() -> !opened.isEmpty());
         assertThat(opened.getFirst().endpoints()).containsExactly(endpoint);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"#address", "#connect-password", "#connect-ca", "#connect-mapping", "#connect-READ_ONLY"})
+    void editDiscardsTheCheckAndKeepsItsAdvice(String input, FxRobot robot) {
+        TestCluster cluster = kit.cluster(1, MemberFlags.DEFAULT.withoutV2());
+        cluster.enableAuth();
+        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of(cluster.url()))));
+        kit.clock().settle();
+        robot.interact(() -> type(robot, "#connection-name", "A name is not checked"));
+        expect(() -> robot.lookup("#check-anyway").query().isVisible());
+
+        robot.interact(() -> {
+            if (robot.lookup(input).query() instanceof CheckBox box) {
+                box.fire();
+            } else {
+                robot.lookup(input).queryTextInputControl().appendText("1");
+            }
+        });
+
+        expect(() -> !robot.lookup("#check-anyway").query().isVisible());
+        assertThat(robot.lookup(".check-step").queryAll()).isEmpty();
+        assertThat(robot.lookup("#check-list").query().isVisible()).isTrue();
+    }
+
+    @Test
+    void editDuringACheckKeepsItFromConnecting(FxRobot robot) {
+        TestCluster cluster = kit.cluster();
+        Hold response = cluster.traffic().holdNextResponse(_ -> true);
+        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of(cluster.url()))));
+        expect(() -> robot.lookup("#check-cancel").query().isVisible());
+
+        robot.interact(robot.lookup("#connect-READ_ONLY").queryAs(CheckBox.class)::fire);
+        response.release();
+        expect(opened::isEmpty);
+
+        robot.interact(() -> robot.lookup("#dialog-action").queryButton().fire());
+        expect(() -> opened.size() == 1);
+        assertThat(opened.getFirst().cautions()).containsExactly(WriteCaution.READ_ONLY);
     }
 
     private static boolean isFullyVisible(FxRobot robot, String query) {

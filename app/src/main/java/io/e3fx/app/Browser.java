@@ -6,7 +6,6 @@ import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.SettingsFile;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.os.OperatingSystem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -67,12 +66,6 @@ public final class Browser extends Application {
                 .map(Path::of)
                 .toList();
         files.forEach(wiring.window()::openSnapshot);
-        // On macOS, also open the files that the Finder sends. FinderEvents can be loaded only if an internal JavaFX
-        // package is exported to the app, as it is in the application bundle.
-        if (OperatingSystem.current() == OperatingSystem.MAC
-                && Application.class.getModule().isExported("com.sun.glass.ui", Browser.class.getModule())) {
-            FinderEvents.install(files, file -> activate(stage, wiring, List.of(file)));
-        }
         newerSettings.ifPresent(wiring::warnOfNewerSettings);
         if (!hasFont) {
             wiring.window().warnUntilClosed(Texts.load().get("language.noFont"));

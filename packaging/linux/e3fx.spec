@@ -16,7 +16,7 @@ Requires: libgtk-3.so.0()(64bit) libGL.so.1()(64bit) libXtst.so.6()(64bit) libXx
 Browse and edit the keys of any etcd cluster, and run etcd-compatible members on this machine.
 
 %install
-cp -a %{tree}/. %{buildroot}
+cp -a "%{tree}/." "%{buildroot}"
 
 %files
 /opt/e3fx
@@ -27,4 +27,5 @@ cp -a %{tree}/. %{buildroot}
 /usr/share/fish/vendor_completions.d/e3fx.fish
 /usr/share/icons/hicolor/scalable/apps/e3fx.svg
 /usr/share/man/man1/e3fx.1.gz
-/usr/share/zsh/*/_e3fx
+/usr/share/zsh/site-functions/_e3fx
+/usr/share/zsh/vendor-completions/_e3fx

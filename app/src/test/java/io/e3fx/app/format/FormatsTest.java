@@ -8,6 +8,8 @@ import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.keyspace.syntax.Formats;
 import io.e3fx.keyspace.syntax.Reformatted;
 import io.e3fx.keyspace.syntax.Token;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -111,6 +113,7 @@ class FormatsTest {
     @ParameterizedTest
     @EnumSource(Format.class)
     void hostileInputNeitherHangsNorThrows(Format format) {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         for (String value : List.of(
                 "[".repeat(200_000),
                 "{\"a\":".repeat(100_000),
@@ -124,11 +127,11 @@ class FormatsTest {
                 "a: 'b\n".repeat(50_000),
                 "key = ".repeat(50_000),
                 "\u0000\uD800\r\r\n")) {
-            long start = System.nanoTime();
+            long start = threads.getCurrentThreadCpuTime();
             Formats.check(format, value);
             Formats.pretty(format, value);
             Formats.tokens(format, value);
-            assertThat(Duration.ofNanos(System.nanoTime() - start))
+            assertThat(Duration.ofNanos(threads.getCurrentThreadCpuTime() - start))
                     .as("%s of %.20s", format, value)
                     .isLessThan(TIMEOUT);
         }

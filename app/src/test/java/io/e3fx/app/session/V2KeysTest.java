@@ -23,6 +23,7 @@ import io.e3fx.client.v2.V2Client;
 import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
+import io.e3fx.testkit.Untimed;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -115,7 +116,7 @@ class V2KeysTest {
         server.start();
         Endpoint endpoint =
                 Endpoint.parse("http://127.0.0.1:" + server.getAddress().getPort());
-        try (V2Client client = new V2Client(List.of(endpoint))) {
+        try (V2Client client = new V2Client(List.of(endpoint), Untimed.options())) {
             return call.apply(client.keys());
         } finally {
             server.stop(0);

@@ -9,6 +9,7 @@ import io.e3fx.client.transport.Exchange;
 import io.e3fx.client.transport.RequestListener;
 import io.e3fx.client.v2.Clients;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.testkit.Untimed;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ class ClientOptionsTest {
 
     @Test
     void sendsCredentialsWithEachRequest() throws Exception {
-        ClientOptions options = ClientOptions.defaults().withCredentials(new Credentials("ülrich", "a:b"));
+        ClientOptions options = Untimed.options().withCredentials(new Credentials("ülrich", "a:b"));
         try (FakeMember member = FakeMember.json(200, SET);
                 V2Client client = new V2Client(List.of(member.endpoint()), options)) {
             client.set("/k", "v");
@@ -35,7 +36,7 @@ class ClientOptionsTest {
     @Test
     void omitsAuthorizationWithoutCredentials() throws Exception {
         try (FakeMember member = FakeMember.json(200, SET);
-                V2Client client = new V2Client(List.of(member.endpoint()))) {
+                V2Client client = new V2Client(List.of(member.endpoint()), Untimed.options())) {
             client.set("/k", "v");
 
             assertThat(member.requests().getFirst().header("Authorization")).isEmpty();
@@ -56,7 +57,7 @@ class ClientOptionsTest {
     @Test
     void notifiesListenerOfEachAttempt() throws Exception {
         List<String> reported = new ArrayList<>();
-        ClientOptions options = ClientOptions.defaults()
+        ClientOptions options = Untimed.options()
                 .withListener(
                         (method, url, body) -> reported.add(method + " " + url.getPath() + " " + body.orElse("-")));
         try (FakeMember member = FakeMember.json(200, SET);
@@ -82,7 +83,7 @@ class ClientOptionsTest {
             }
         };
         Endpoint unreachable = Clients.unreachable();
-        ClientOptions options = ClientOptions.defaults().withListener(listener);
+        ClientOptions options = Untimed.options().withListener(listener);
         try (FakeMember member = FakeMember.json(200, SET);
                 FakeMember cut = new FakeMember((_, _) -> FakeMember.Script.cut());
                 V2Client client = new V2Client(List.of(unreachable, member.endpoint()), options);

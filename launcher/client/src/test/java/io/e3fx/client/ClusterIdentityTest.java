@@ -8,6 +8,7 @@ import io.e3fx.client.FakeMember.RecordedRequest;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v2.Clients;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.testkit.Untimed;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -33,7 +34,7 @@ class ClusterIdentityTest {
     void start() throws IOException {
         member = new FakeMember(this::respond);
         client = new V2Client(
-                List.of(member.endpoint()), ClientOptions.defaults().withCluster(identity));
+                List.of(member.endpoint()), Untimed.options().withCluster(identity));
     }
 
     @AfterEach
@@ -59,7 +60,7 @@ class ClusterIdentityTest {
                         (_, out) -> FakeMember.write(out, 200, "application/json", "X-Etcd-Cluster-Id: bb\r\n", "{}"));
                 V2Client both = new V2Client(
                         List.of(unknownPeer.endpoint(), member.endpoint()),
-                        ClientOptions.defaults().withCluster(identity))) {
+                        Untimed.options().withCluster(identity))) {
             assertThat(both.get("/a").endpoint()).isEqualTo(member.endpoint());
         }
     }
@@ -129,7 +130,7 @@ class ClusterIdentityTest {
         client.get("/a");
         clusterId = "bb";
         try (V2Client other = new V2Client(
-                List.of(member.endpoint()), ClientOptions.defaults().withCluster(identity))) {
+                List.of(member.endpoint()), Untimed.options().withCluster(identity))) {
             assertThatThrownBy(other::members).isInstanceOf(UnavailableException.class);
         }
     }

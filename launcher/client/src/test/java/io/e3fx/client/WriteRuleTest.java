@@ -14,6 +14,7 @@ import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.TxnRequest;
+import io.e3fx.testkit.Untimed;
 import io.e3fx.testkit.Writes;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WriteRuleTest {
 
-    private static final ClientOptions READ_ONLY = ClientOptions.defaults().withWriteRule(() -> false);
+    private static final ClientOptions READ_ONLY = Untimed.options().withWriteRule(() -> false);
 
     private final Queue<String> received = new ConcurrentLinkedQueue<>();
     private HttpServer server;

@@ -87,7 +87,7 @@ class CommandHelpTest {
     void helpHasExamples(String command) {
         CommandRun runResult = CommandRun.of(Map.of(), command, "--help");
 
-        assertThat(runResult.status()).isZero();
+        runResult.assertStatus(0);
         assertThat(runResult.err()).isEmpty();
         assertThat(runResult.out()).startsWith("Usage: e3fx " + command + " ").contains("Examples:");
         assertThat(runResult.out()).contains("  e3fx " + command);
@@ -99,7 +99,7 @@ class CommandHelpTest {
     void reportsUnknownOptionWithHint(String command) {
         CommandRun runResult = CommandRun.of(Map.of(), command, "--nosuch");
 
-        assertThat(runResult.status()).isEqualTo(2);
+        runResult.assertStatus(2);
         assertThat(runResult.out()).isEmpty();
         assertThat(runResult.err())
                 .startsWith("e3fx " + command + ": ")

@@ -65,7 +65,7 @@ class ConnectionFlagsTest {
         CommandRun run = run("", "du " + option);
 
         assertThat(run.err()).startsWith("e3fx du: " + message);
-        assertThat(run.status()).isEqualTo(2);
+        run.assertStatus(2);
     }
 
     private CommandRun run(String variable, String line) {

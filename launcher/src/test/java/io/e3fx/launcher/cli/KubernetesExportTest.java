@@ -95,9 +95,7 @@ class KubernetesExportTest {
 
     @Test
     void prefixMayBeOneObject() throws IOException {
-        assertThat(export("--prefix=/registry/secrets/shop/aesgcm-3", "--encryption-config=" + CONFIG)
-                        .status())
-                .isZero();
+        export("--prefix=/registry/secrets/shop/aesgcm-3", "--encryption-config=" + CONFIG).assertStatus(0);
         assertThat(exported()).containsOnlyKeys("Secret aesgcm-3");
     }
 
@@ -119,7 +117,7 @@ class KubernetesExportTest {
                         "aescbckey-2026-01-02T03:04:05Z of the configuration does not decrypt");
         assertThat(folder.resolve("out.yaml")).doesNotExist();
 
-        assertThat(export("--namespace=shop", wrong, "--partial").status()).isZero();
+        export("--namespace=shop", wrong, "--partial").assertStatus(0);
         assertThat(exported()).containsKey("Secret aescbc-1").doesNotContainKey("Secret aescbc-2");
     }
 

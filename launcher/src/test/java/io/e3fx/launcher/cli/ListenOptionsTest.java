@@ -42,7 +42,7 @@ class ListenOptionsTest {
         CommandRun run = CommandRun.of(home, line.split(" "));
 
         assertThat(run.err()).contains(message);
-        assertThat(run.status()).isEqualTo(status);
+        run.assertStatus(status);
         assertThat(home.resolve("clusters/default")).doesNotExist();
     }
 
@@ -97,7 +97,7 @@ class ListenOptionsTest {
         CommandRun run = CommandRun.of(home, "up", "--fresh", "--yes", "--server-tls");
 
         assertThat(run.err()).contains("--server-tls admits every client");
-        assertThat(run.status()).isEqualTo(2);
+        run.assertStatus(2);
     }
 
     private Path listeningCluster(Security security) throws Exception {

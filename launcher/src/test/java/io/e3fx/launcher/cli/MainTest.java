@@ -22,14 +22,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MainTest {
 
-    private record Result(int status, String out, String err) {}
-
     @ParameterizedTest
     @ValueSource(strings = {"", "help", "--help", "-h"})
     void helpListsCommandsAndPrograms(String argument) {
-        Result runResult = argument.isEmpty() ? run() : run(argument);
+        CommandRun runResult = argument.isEmpty() ? run() : run(argument);
 
-        assertThat(runResult.status()).isZero();
+        runResult.assertStatus(0);
         assertThat(runResult.out()).contains("up ", "run ", "ctl ", "e3fx etcdctl put ", "node ", "app ", "Examples:");
         assertThat(runResult.err()).isEmpty();
     }
@@ -52,32 +50,32 @@ class MainTest {
 
     @Test
     void helpPrintsUsageOfNamedCommand() {
-        Result help = run("help", "ctl", "set");
+        CommandRun help = run("help", "ctl", "set");
 
-        assertThat(help.status()).isZero();
+        help.assertStatus(0);
         assertThat(help.out())
                 .contains("--swap-with-index")
                 .isEqualTo(run("ctl", "set", "--help").out());
         assertThat(run("help", "up").out()).contains("Ctrl+C");
         assertThat(run("help", "nosuch"))
-                .isEqualTo(new Result(2, "", "e3fx: unknown command 'nosuch'\nTry: e3fx help\n"));
+                .isEqualTo(new CommandRun(2, "", "e3fx: unknown command 'nosuch'\nTry: e3fx help\n"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"version", "--version", "-V"})
     void printsProductAndJavaVersions(String argument) {
-        Result runResult = run(argument);
+        CommandRun runResult = run(argument);
 
-        assertThat(runResult.status()).isZero();
+        runResult.assertStatus(0);
         assertThat(runResult.out()).startsWith("e3fx ").contains("\nJava ");
     }
 
     @Test
     void reportsInvalidArgumentsWithHintAndStatus2() {
-        assertThat(run("nosuch")).isEqualTo(new Result(2, "", "e3fx: unknown command 'nosuch'\nTry: e3fx help\n"));
-        assertThat(run("env", "--api", "4")).isEqualTo(new Result(2, "", "e3fx: --api must be 2 or 3, not 4\n"));
+        assertThat(run("nosuch")).isEqualTo(new CommandRun(2, "", "e3fx: unknown command 'nosuch'\nTry: e3fx help\n"));
+        assertThat(run("env", "--api", "4")).isEqualTo(new CommandRun(2, "", "e3fx: --api must be 2 or 3, not 4\n"));
         assertThat(run("up", "--nosuch"))
-                .isEqualTo(new Result(2, "", "e3fx up: Unknown option: '--nosuch'\nTry: e3fx up --help\n"));
+                .isEqualTo(new CommandRun(2, "", "e3fx up: Unknown option: '--nosuch'\nTry: e3fx up --help\n"));
     }
 
     @Test
@@ -85,7 +83,7 @@ class MainTest {
         // NUL stands in for a character that the locale cannot encode: Java rejects both with the same exception.
         CommandRun runResult = CommandRun.of(Map.of("E3FX_HOME", "/data\0"), "ps");
 
-        assertThat(runResult.status()).isEqualTo(1);
+        runResult.assertStatus(1);
         assertThat(runResult.err())
                 .startsWith("e3fx: cannot access the data directory /data")
                 .endsWith(" in this locale: set LC_ALL to a UTF-8 locale, such as C.UTF-8\n");
@@ -125,7 +123,7 @@ class MainTest {
                 .isEqualTo("  ETCDCTL_API=3 etcdctl --endpoints http://127.0.0.1:4001 put foo \"Hello foo\"");
     }
 
-    private static Result run(String... arguments) {
+    private static CommandRun run(String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Console console = new Console(
@@ -133,6 +131,6 @@ class MainTest {
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
         int status = Main.run(console, Map.of(), arguments);
-        return new Result(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+        return new CommandRun(status, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 }

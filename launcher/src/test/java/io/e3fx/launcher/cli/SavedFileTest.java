@@ -59,12 +59,12 @@ class SavedFileTest {
         Path data = createCluster();
 
         CommandRun runResult = CommandRun.of(home, "up", "demo", "--from", file.toString());
-        assertThat(runResult.status()).isEqualTo(1);
+        runResult.assertStatus(1);
         assertThat(runResult.err()).startsWith("e3fx: this cluster already exists: ");
 
         Files.writeString(file, "damaged");
         runResult = CommandRun.of(home, "up", "demo", "--fresh", "--yes", "--from", file.toString());
-        assertThat(runResult.status()).isEqualTo(1);
+        runResult.assertStatus(1);
 
         Path inside = data.resolveSibling("saved");
         Files.write(inside, saved(2));

@@ -25,6 +25,7 @@ class UnderscoreHostTest {
 
             ProcessBuilder command = CommandProcess.builder(
                     folder, "ctl", "-C", member.endpoint().toString(), "get", "/a");
+            command.command().addAll(command.command().indexOf("-C"), CommandRun.UNTIMED_V2_OPTIONS);
             command.command().add(1, "-Djdk.net.hosts.file=" + hosts);
             CommandRun run = CommandProcess.run(command);
 

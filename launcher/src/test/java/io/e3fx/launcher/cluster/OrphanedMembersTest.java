@@ -97,10 +97,12 @@ class OrphanedMembersTest {
     @Test
     void ownerStopsDetachedMembersOnRequest() throws Exception {
         files.markDetached();
+        ProcessIdentity identity = ProcessIdentity.of(member.toHandle());
 
         LocalCluster.open(folder, missingRuntime(), _ -> {}).stopAndClose();
 
-        assertThat(member.isAlive()).isFalse();
+        // Process.isAlive() would stay true until the JDK's reaper thread has run.
+        assertThat(identity.find()).isEmpty();
         assertThat(files.isDetached()).isFalse();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,6 +14,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -77,7 +79,9 @@ class TranscriptIT {
     @Test
     void keyResponsesMatchTranscriptExceptForIndexOffset() throws Exception {
         Path folder = ClusterFixture.prepare(temporary.resolve("default"));
-        try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), event -> {})) {
+        // An election could interrupt a write, and repeating that would shift the indexes.
+        ClusterSpec stableLeader = ClusterSpec.ANY.withMemberFlags(Optional.of(List.of("--election-timeout=10000")));
+        try (LocalCluster cluster = LocalCluster.open(folder, stableLeader, NodeRuntime.find(), event -> {})) {
             cluster.start();
             cluster.awaitReady(ClusterFixture.TIMEOUT);
             // Wait until the cluster version is set. Setting it consumes an etcd index, which would shift the indexes

@@ -29,6 +29,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -218,7 +219,7 @@ final class PeerLinkTest {
             breaking.interrupt();
             breaking.join();
             link.close();
-            assertThat(calls).isNotEmpty().allMatch(CompletableFuture::isDone);
+            assertAllFail(calls);
         }
     }
 
@@ -259,13 +260,25 @@ final class PeerLinkTest {
 
     @Test
     void callSucceedsImmediatelyAfterReconnectIsRequested() throws Exception {
-        link = network.link(MEMBER);
-        while (link.isReachable()) {
-            Thread.onSpinWait();
-        }
-        try (PeerServer _ = serve()) {
-            network.retryNow(MEMBER);
-            assertEchoes();
+        AtomicBoolean isFirstDial = new AtomicBoolean(true);
+        CompletableFuture<Boolean> called = new CompletableFuture<>();
+        try (PeerServer server = serve()) {
+            PeerLink.Dialer failingOnce = _ -> {
+                if (isFirstDial.getAndSet(false)) {
+                    throw new IOException("down");
+                }
+                called.join();
+                return new PeerSockets(Optional.empty(), MAX_BYTES).connect(url, server.address(), Optional.empty());
+            };
+            try (PeerLink failed = PeerLink.open("peer", failingOnce, Optional::empty, System::nanoTime)) {
+                assertFails(failed.call(ECHO, new byte[0]), Reason.NOT_SENT, "down");
+
+                failed.retryNow();
+                CompletableFuture<byte[]> echo = failed.call(ECHO, new byte[1]);
+                called.complete(true);
+
+                assertThat(echo.get(10, TimeUnit.SECONDS)).hasSize(1);
+            }
         }
     }
 
@@ -280,7 +293,7 @@ final class PeerLinkTest {
                 calls.add(link.call(ECHO, new byte[1 << 20]));
             }
             link.close();
-            assertThat(calls).allSatisfy(call -> assertThat(call).failsWithin(Duration.ofSeconds(10)));
+            assertAllFail(calls);
         }
     }
 
@@ -349,6 +362,14 @@ final class PeerLinkTest {
 
     private void assertEchoes() throws Exception {
         assertThat(link.call(ECHO, new byte[] {5}).get(10, TimeUnit.SECONDS)).containsExactly(5);
+    }
+
+    /** Awaits each call, because the link's thread may still be failing those of a lost connection. */
+    private static void assertAllFail(List<CompletableFuture<byte[]>> calls) throws Exception {
+        for (CompletableFuture<byte[]> call : calls) {
+            assertThat(call.handle((_, failure) -> failure).get(10, TimeUnit.SECONDS))
+                    .isInstanceOf(PeerException.class);
+        }
     }
 
     private static void assertFails(CompletableFuture<byte[]> call, Reason reason, String message) {

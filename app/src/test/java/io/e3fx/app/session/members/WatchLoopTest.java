@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.ClusterIdentity.Rollback;
 import io.e3fx.client.EtcdException.Reason;
@@ -14,6 +13,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.testkit.Untimed;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -51,7 +51,7 @@ class WatchLoopTest {
         ClusterIdentity cluster = new ClusterIdentity("/", Scheduler.SYSTEM);
         client = new V2Client(
                 List.of(Endpoint.parse("http://127.0.0.1:" + member.getAddress().getPort())),
-                ClientOptions.defaults().withCluster(cluster));
+                Untimed.options().withCluster(cluster));
         loop = new WatchLoop(client, TreePath.ROOT, cluster, updates::add, Scheduler.SYSTEM);
         threads.execute(loop);
     }

@@ -3,11 +3,11 @@ package io.e3fx.client.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.FakeMember;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.admin.MemberFault.Direction;
 import io.e3fx.client.admin.MemberFault.Effect;
+import io.e3fx.testkit.Untimed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -82,6 +82,6 @@ class AdminClientTest {
     }
 
     private static AdminClient admin(FakeMember member) {
-        return new AdminClient(member.endpoint(), "secret", ClientOptions.defaults());
+        return new AdminClient(member.endpoint(), "secret", Untimed.options());
     }
 }

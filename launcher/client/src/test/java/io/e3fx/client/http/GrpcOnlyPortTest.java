@@ -11,6 +11,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.v2.V2Client;
+import io.e3fx.testkit.Untimed;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -46,7 +47,7 @@ class GrpcOnlyPortTest {
     private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
 
     private final ClientOptions options =
-            ClientOptions.defaults().withTls(tls()).withEnvironment(Environment.SYSTEM.forConnection());
+            Untimed.options().withTls(tls()).withEnvironment(Environment.SYSTEM.forConnection());
     private final AtomicInteger connections = new AtomicInteger();
 
     /** The connections that grpc-go would have dropped. */

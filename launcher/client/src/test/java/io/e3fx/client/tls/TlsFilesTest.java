@@ -7,12 +7,12 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.e3fx.client.Attempt;
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.pem.PasswordRequiredException;
 import io.e3fx.pem.Pem;
+import io.e3fx.testkit.Untimed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -257,7 +257,7 @@ class TlsFilesTest {
     private static V2Client client(SSLContext context, int port) {
         return new V2Client(
                 List.of(Endpoint.parse("https://127.0.0.1:" + port)),
-                ClientOptions.defaults().withTls(context));
+                Untimed.options().withTls(context));
     }
 
     private static TlsFiles files(String ca, String certificate, String key) {

@@ -8,6 +8,7 @@ import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.v2.MembersClient.Removal;
+import io.e3fx.testkit.Untimed;
 import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -67,7 +68,7 @@ class MembersClientTest {
     @Test
     void doesNotRetryChangeAfterServerError() throws Exception {
         try (FakeMember member = FakeMember.json(500, "{\"message\":\"Internal Server Error\"}");
-                V2Client client = new V2Client(List.of(member.endpoint(), member.endpoint()))) {
+                V2Client client = new V2Client(List.of(member.endpoint(), member.endpoint()), Untimed.options())) {
             assertThatThrownBy(() -> client.membership().add(URLS)).isInstanceOf(OutcomeUnknownException.class);
             assertThat(member.lines()).hasSize(1);
         }

@@ -26,6 +26,7 @@ import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.testkit.Untimed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -351,7 +352,7 @@ class V2ClientTest {
     void timesOutOnUnresponsiveMember() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
         ClientLimits limits =
-                ClientLimits.defaults().withTimeouts(ClientLimits.defaults().connectTimeout(), Duration.ofMillis(50));
+                ClientLimits.defaults().withTimeouts(Untimed.TIMEOUT, Duration.ofMillis(50));
         try (FakeMember silent = new FakeMember((_, _) -> await(never));
                 V2Client client = new V2Client(List.of(silent.endpoint()), limits)) {
             assertThatThrownBy(() -> client.get("/foo"))
@@ -372,8 +373,8 @@ class V2ClientTest {
     void timesOutOnStalledBody() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
         ClientLimits limits = new ClientLimits(
-                ClientLimits.defaults().connectTimeout(),
-                ClientLimits.defaults().responseTimeout(),
+                Untimed.TIMEOUT,
+                Untimed.TIMEOUT,
                 Duration.ofMillis(50),
                 1 << 20,
                 1 << 20,

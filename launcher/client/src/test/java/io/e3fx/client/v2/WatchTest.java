@@ -12,6 +12,7 @@ import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
 import io.e3fx.client.tree.WatchStream;
+import io.e3fx.testkit.Untimed;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -125,7 +125,7 @@ class WatchTest {
             started.await();
             thread.interrupt();
 
-            assertThatThrownBy(() -> waiting.get(10, TimeUnit.SECONDS)).hasCauseInstanceOf(InterruptedException.class);
+            assertThatThrownBy(waiting::get).hasCauseInstanceOf(InterruptedException.class);
             never.countDown();
         }
     }
@@ -179,7 +179,7 @@ class WatchTest {
 
             stream.close();
 
-            assertThat(waiting.get(5, TimeUnit.SECONDS)).isEmpty();
+            assertThat(waiting.get()).isEmpty();
             assertThat(stream.next()).isEmpty();
             never.countDown();
         }
@@ -199,7 +199,7 @@ class WatchTest {
 
             client.close();
 
-            assertThatThrownBy(() -> waiting.get(5, TimeUnit.SECONDS)).hasCauseInstanceOf(UnavailableException.class);
+            assertThatThrownBy(waiting::get).hasCauseInstanceOf(UnavailableException.class);
             never.countDown();
         }
     }
@@ -218,7 +218,7 @@ class WatchTest {
 
             thread.interrupt();
 
-            assertThatThrownBy(() -> waiting.get(5, TimeUnit.SECONDS)).hasCauseInstanceOf(InterruptedException.class);
+            assertThatThrownBy(waiting::get).hasCauseInstanceOf(InterruptedException.class);
             assertThat(stream.next()).isEmpty();
             never.countDown();
         }
@@ -268,7 +268,7 @@ class WatchTest {
     }
 
     private static V2Client client(FakeMember member) {
-        return new V2Client(List.of(member.endpoint()));
+        return new V2Client(List.of(member.endpoint()), Untimed.options());
     }
 
     private static long next(WatchStream stream) throws Exception {

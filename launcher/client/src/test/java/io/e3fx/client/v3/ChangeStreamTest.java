@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
+import io.e3fx.client.transport.Environment;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.WatchStream;
+import io.e3fx.testkit.Untimed;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
@@ -28,9 +30,13 @@ import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.ThreadFactory;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,13 +61,14 @@ class ChangeStreamTest {
     private volatile List<WatchResponse> script = List.of();
     private volatile boolean dropsConnection;
     private volatile boolean deniesStatus;
+    private volatile boolean timersExpire;
     private FakeEtcd member;
     private V3Client client;
 
     @BeforeEach
     void start() throws IOException {
         member = new FakeEtcd(new Watches(), new Version(), new EmptyStore());
-        client = new V3Client(List.of(member.endpoint()), ClientOptions.defaults());
+        client = new V3Client(List.of(member.endpoint()), Untimed.options().withEnvironment(new Environment(new Timers(), Optional.empty())));
     }
 
     @AfterEach
@@ -98,6 +105,7 @@ class ChangeStreamTest {
 
     @Test
     void catchUpOnOlderEtcdFailsAsCompactedIfNoEventsArrive() {
+        timersExpire = true;
         assertThatThrownBy(this::catchUp)
                 .isInstanceOfSatisfying(
                         RejectedException.class,
@@ -113,11 +121,13 @@ class ChangeStreamTest {
                 .addEvents(delete)
                 .build());
         dropsConnection = true;
+        timersExpire = true;
         try (WatchStream watch = client.keys().follow(TreePath.ROOT, 10)) {
             assertThatThrownBy(watch::next).isInstanceOf(UnavailableException.class);
         }
 
         dropsConnection = false;
+        timersExpire = false;
         catchUp();
 
         assertThat(delivered)
@@ -145,6 +155,34 @@ class ChangeStreamTest {
                         .setKey(ByteString.copyFromUtf8(key))
                         .setModRevision(revision))
                 .build();
+    }
+
+    /** Keeps a slow response from counting as silence, except where a test waits for a timer. */
+    private final class Timers implements Scheduler {
+        @Override
+        public Instant instant() {
+            return SYSTEM.instant();
+        }
+
+        @Override
+        public long nanoTime() {
+            return SYSTEM.nanoTime();
+        }
+
+        @Override
+        public ThreadFactory threads(String name) {
+            return SYSTEM.threads(name);
+        }
+
+        @Override
+        public <T> Optional<T> await(Duration timeout, TimedWait<T> wait) throws InterruptedException {
+            return SYSTEM.await(timersExpire || !timeout.isPositive() ? timeout : Untimed.TIMEOUT, wait);
+        }
+
+        @Override
+        public void sleep(Duration duration) throws InterruptedException {
+            SYSTEM.sleep(duration);
+        }
     }
 
     private final class Watches extends WatchGrpc.WatchImplBase {

@@ -2,8 +2,8 @@ package io.e3fx.client.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Key;
+import io.e3fx.testkit.Untimed;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.RangeRequest;
@@ -32,7 +32,7 @@ class DeniedStatusTest {
         };
         EmptyKv kv = new EmptyKv();
         try (FakeEtcd member = new FakeEtcd(maintenance, kv);
-                V3Client client = new V3Client(List.of(member.endpoint()), ClientOptions.defaults())) {
+                V3Client client = new V3Client(List.of(member.endpoint()), Untimed.options())) {
             assertThat(client.keys().readAll(List.of(Key.of("/a"), Key.of("/b"))))
                     .isEmpty();
             assertThat(kv.hasReceivedTxn).isEqualTo(sendsTxn);

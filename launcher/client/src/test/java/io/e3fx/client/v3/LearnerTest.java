@@ -2,8 +2,8 @@ package io.e3fx.client.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.testkit.Untimed;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
@@ -41,7 +41,7 @@ class LearnerTest {
     }
 
     private static V3Client client(FakeEtcd first, FakeEtcd second) {
-        return new V3Client(List.of(first.endpoint(), second.endpoint()), ClientOptions.defaults());
+        return new V3Client(List.of(first.endpoint(), second.endpoint()), Untimed.options());
     }
 
     private static final class Learner extends KVGrpc.KVImplBase {

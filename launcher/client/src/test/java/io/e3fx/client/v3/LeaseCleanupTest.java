@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.testkit.Untimed;
 import io.e3fx.testkit.Writes;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrantRequest;
@@ -52,7 +52,7 @@ class LeaseCleanupTest {
                 .build()
                 .start();
         try (V3Client client =
-                new V3Client(Endpoint.parseList("http://127.0.0.1:" + server.getPort()), ClientOptions.defaults())) {
+                new V3Client(Endpoint.parseList("http://127.0.0.1:" + server.getPort()), Untimed.options())) {
             assertThatThrownBy(
                             () -> Writes.applied(client, Write.put(Key.of("/a"), Bytes.of("v"), new Ttl.Seconds(60))))
                     .isInstanceOf(EtcdException.class)

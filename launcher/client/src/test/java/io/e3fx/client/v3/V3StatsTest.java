@@ -2,9 +2,9 @@ package io.e3fx.client.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Reply;
 import io.e3fx.client.cluster.MemberStats;
+import io.e3fx.testkit.Untimed;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.MemberListRequest;
@@ -80,7 +80,7 @@ class V3StatsTest {
     }
 
     private static V3Client client(FakeEtcd member) {
-        return new V3Client(List.of(member.endpoint()), ClientOptions.defaults());
+        return new V3Client(List.of(member.endpoint()), Untimed.options());
     }
 
     /** Simulates the responses of etcd 3.5.30 to a user without the root role. */

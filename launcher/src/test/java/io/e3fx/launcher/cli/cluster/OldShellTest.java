@@ -95,7 +95,7 @@ class OldShellTest {
 
     private void assertRejected(String line, int status) {
         CommandRun result = run(line);
-        assertThat(result.status()).isEqualTo(status);
+        result.assertStatus(status);
         assertThat(result.err()).contains("cluster 'demo'", "Nothing was sent");
         assertThat(requests).hasValue(0);
     }

@@ -39,7 +39,7 @@ class StoppedClusterTest {
     void psPrintsOneLinePerMember() {
         CommandRun runResult = run("ps", "demo");
 
-        assertThat(runResult.status()).isZero();
+        runResult.assertStatus(0);
         assertThat(runResult.err()).isEmpty();
         List<String> lines = runResult.out().lines().toList();
         assertThat(lines).hasSize(5);
@@ -64,12 +64,12 @@ class StoppedClusterTest {
     void rejectsConflictingClusterNames() {
         CommandRun runResult = run("ps", "demo", "--cluster", "other");
 
-        assertThat(runResult.status()).isEqualTo(2);
+        runResult.assertStatus(2);
         assertThat(runResult.out()).isEmpty();
         assertThat(runResult.err())
                 .isEqualTo(
                         "e3fx ps: conflicting cluster names 'demo' and 'other': specify only one\nTry: e3fx ps --help\n");
-        assertThat(run("ps", "demo", "--cluster", "demo").status()).isZero();
+        run("ps", "demo", "--cluster", "demo").assertStatus(0);
     }
 
     @Test
@@ -88,7 +88,7 @@ class StoppedClusterTest {
     void rejectsPathTraversalInClusterName(String command) {
         CommandRun runResult = run(command, "../demo");
 
-        assertThat(runResult.status()).isEqualTo(2);
+        runResult.assertStatus(2);
         assertThat(runResult.err())
                 .startsWith("e3fx: invalid cluster name '../demo': ")
                 .hasLineCount(1);
@@ -104,7 +104,7 @@ class StoppedClusterTest {
             assertThat(run(command, "-c", "demo", "etcd1").status()).as(command).isEqualTo(3);
         }
         assertThat(run("add", "-c", "demo")).isEqualTo(new CommandRun(3, "", line));
-        assertThat(run("status", "demo").status()).isEqualTo(3);
+        run("status", "demo").assertStatus(3);
         assertThat(run("status", "demo").out())
                 .startsWith("Cluster demo: stopped\n")
                 .contains("Owner       none", folder.toString());
@@ -128,7 +128,7 @@ class StoppedClusterTest {
                 .isEqualTo(new CommandRun(1, "", "e3fx: unknown member 'etdc2': did you mean 'etcd2'?\n"));
         assertThat(run("logs", "-c", "demo", "master").err())
                 .isEqualTo("e3fx: unknown member 'master': the members are etcd1, etcd2, etcd3\n");
-        assertThat(run("eject", "-c", "demo", "etcd4").status()).isEqualTo(1);
+        run("eject", "-c", "demo", "etcd4").assertStatus(1);
     }
 
     @Test
@@ -166,7 +166,7 @@ class StoppedClusterTest {
 
         assertThat(run("ls").out()).contains("corrupt");
         assertThat(run("ls", "--json").out()).contains("\"state\":\"damaged\"");
-        assertThat(run("ls").status()).isZero();
+        run("ls").assertStatus(0);
         for (String command : List.of("ps", "status", "env")) {
             assertThat(run(command, "demo").status()).as(command).isEqualTo(1);
             assertThat(run(command, "demo").err())
@@ -174,7 +174,7 @@ class StoppedClusterTest {
                     .contains("is corrupt")
                     .hasLineCount(1);
         }
-        assertThat(run("reset", "demo", "--yes").status()).isZero();
+        run("reset", "demo", "--yes").assertStatus(0);
         assertThat(run("ps", "demo").err()).contains("cluster 'demo' does not exist");
     }
 
@@ -187,7 +187,7 @@ class StoppedClusterTest {
 
         CommandRun runResult = run("ls");
 
-        assertThat(runResult.status()).isZero();
+        runResult.assertStatus(0);
         assertThat(runResult.out()).containsPattern("demo +stopped").containsPattern("mended +corrupt");
         assertThat(run("ps", "mended").err()).contains("is corrupt").hasLineCount(1);
     }
@@ -217,7 +217,7 @@ class StoppedClusterTest {
                         """);
         assertThat(run("logs", "-c", "demo", "-n", "1", "etcd2").out())
                 .isEqualTo("2026-01-01 10:00:00.003 INFO three\n");
-        assertThat(run("logs", "-c", "demo", "-n", "-1").status()).isEqualTo(2);
+        run("logs", "-c", "demo", "-n", "-1").assertStatus(2);
         assertThat(run("logs", "-c", "demo", "-n", "0").out()).isEmpty();
     }
 
@@ -242,7 +242,7 @@ class StoppedClusterTest {
         Path data = folder.resolve("etcd1.etcd");
 
         CommandRun rejected = run("reset", "demo");
-        assertThat(rejected.status()).isEqualTo(1);
+        rejected.assertStatus(1);
         assertThat(rejected.err())
                 .startsWith("e3fx: this deletes the data of cluster 'demo' (")
                 .endsWith("): pass --yes to confirm, because there is no terminal for a prompt\n");
@@ -252,12 +252,12 @@ class StoppedClusterTest {
 
         String before = run("ps", "demo").out();
         CommandRun done = CommandRun.onTerminal(home, "yes\n", "reset", "demo");
-        assertThat(done.status()).isZero();
+        done.assertStatus(0);
         assertThat(done.out()).contains("Delete the data of cluster 'demo'", "? [y/N] ");
         assertThat(data).doesNotExist();
         assertThat(run("ps", "demo").out()).isEqualTo(before);
 
-        assertThat(run("reset", "demo", "--forget", "-y").status()).isZero();
+        run("reset", "demo", "--forget", "-y").assertStatus(0);
         assertThat(folder).doesNotExist();
     }
 
@@ -286,7 +286,7 @@ class StoppedClusterTest {
 
         Path file = Files.writeString(home.resolve("file"), "");
         CommandRun runResult = CommandRun.of(file, "up");
-        assertThat(runResult.status()).isEqualTo(1);
+        runResult.assertStatus(1);
         assertThat(runResult.err())
                 .startsWith("e3fx: cannot use the directory " + file)
                 .hasLineCount(1);
@@ -296,7 +296,7 @@ class StoppedClusterTest {
     void ejectPrintsCommandsOfSelectedMembers() {
         CommandRun runResult = run("eject", "-c", "demo", "--format", "Procfile", "etcd3");
 
-        assertThat(runResult.status()).isZero();
+        runResult.assertStatus(0);
         assertThat(runResult.out())
                 .contains("\netcd3: ")
                 .contains(
@@ -316,7 +316,7 @@ class StoppedClusterTest {
 
             System.setProperty(EjectCommand.BUILD_FOLDER, build.resolve("gone").toString());
             CommandRun runResult = run("eject", "-c", "demo");
-            assertThat(runResult.status()).isZero();
+            runResult.assertStatus(0);
             assertThat(runResult.err())
                     .startsWith("e3fx: the output refers to the jars in " + build.resolve("gone"))
                     .hasLineCount(1);

@@ -36,7 +36,7 @@ class BenchCommandTest {
         CommandRun runResult = CommandRun.of(home, ("bench " + arguments).split(" "));
 
         assertThat(runResult.err()).startsWith("e3fx bench: " + message);
-        assertThat(runResult.status()).isEqualTo(2);
+        runResult.assertStatus(2);
     }
 
     /** The benchmark asks before it puts load on a remote cluster, which may be in production use. */
@@ -52,11 +52,11 @@ class BenchCommandTest {
             String url = "http://" + own.get().getHostAddress() + ":" + member.getLocalPort();
 
             CommandRun piped = CommandRun.of(home, "bench", "--endpoints", url);
-            assertThat(piped.status()).isEqualTo(1);
+            piped.assertStatus(1);
             assertThat(piped.err()).contains(url).contains("pass --yes");
 
             CommandRun rejected = CommandRun.onTerminal(home, "n\n", "bench", "--endpoints", url);
-            assertThat(rejected.status()).isEqualTo(1);
+            rejected.assertStatus(1);
             assertThat(rejected.err()).isEqualTo("e3fx: cancelled, nothing was measured\n");
         }
     }

@@ -3,7 +3,6 @@ package io.e3fx.launcher.cli.diagnostics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cli.CommandRun;
-import io.e3fx.launcher.cli.etcdctl.v2.CtlRun;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.pem.CertificateIssuer;
@@ -106,13 +105,13 @@ class EtcdCertificatesIT {
     void commandsTakeTheKeyPasswordFromAPromptOrAVariable() throws Exception {
         encryptKey("client", "walnut");
         for (String[] command : List.of(connected("du"), connected("etcdctl", "get", "a"))) {
-            CtlRun asked = CtlRun.of("walnut\n", Map.of(), command);
+            CommandRun asked = CommandRun.untimed("walnut\n", Map.of(), command);
             assertThat(asked.err()).contains("Private key password:");
             assertThat(asked.status()).isZero();
-            assertThat(CtlRun.of("", Map.of("E3FX_KEY_PASSWORD", "walnut"), command)
+            assertThat(CommandRun.untimed("", Map.of("E3FX_KEY_PASSWORD", "walnut"), command)
                             .status())
                     .isZero();
-            assertThat(CtlRun.of("", Map.of(), command).err()).contains("a password is required");
+            assertThat(CommandRun.untimed("", Map.of(), command).err()).contains("a password is required");
         }
     }
 

@@ -344,8 +344,7 @@ class HealthReportTest {
                 "--endpoints a.invalid:1 --window 1s"
             })
     void rejectsInvalidArguments(String arguments, @TempDir Path home) {
-        assertThat(CommandRun.of(home, ("doctor " + arguments).split(" ", -1)).status())
-                .isEqualTo(2);
+        CommandRun.of(home, ("doctor " + arguments).split(" ", -1)).assertStatus(2);
     }
 
     private MachineFinding firstRow() throws Exception {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.FakeMember;
 import io.e3fx.launcher.cli.CommandRun;
-import io.e3fx.launcher.cli.etcdctl.v2.CtlRun;
 import io.e3fx.launcher.cli.etcdctl.v2.FakeGrpcMember;
 import java.io.IOException;
 import java.util.Map;
@@ -51,7 +50,7 @@ class ApiChoiceTest {
         assertThat(run(
                         Map.of("ETCDCTL_API", "2", variable, member.endpoint()),
                         "ctl --timeout 30s --total-timeout 30s put a b"))
-                .isEqualTo(new CtlRun(0, "OK\n", ""));
+                .isEqualTo(new CommandRun(0, "OK\n", ""));
     }
 
     @ParameterizedTest
@@ -67,7 +66,7 @@ class ApiChoiceTest {
             assertThat(run(
                             Map.of("ETCDCTL_API", api),
                             name + " --timeout 30s --total-timeout 30s --no-sync -C " + v2.endpoint() + " get put"))
-                    .isEqualTo(new CtlRun(0, "v2\n", ""));
+                    .isEqualTo(new CommandRun(0, "v2\n", ""));
         }
     }
 
@@ -103,7 +102,7 @@ class ApiChoiceTest {
         assertThat(run(Map.of(), "ctl put --help").out()).startsWith("Usage: e3fx ctl put ");
     }
 
-    private static CtlRun run(Map<String, String> environment, String line) {
-        return CtlRun.of("", environment, line.split(" "));
+    private static CommandRun run(Map<String, String> environment, String line) {
+        return CommandRun.of(environment, line.split(" "));
     }
 }

@@ -3,13 +3,13 @@ package io.e3fx.client.v3.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.transport.NotSentException;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.testkit.Untimed;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -51,7 +51,7 @@ class GoAwayTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @AutoClose
-    private final JettyChannel channel = new JettyChannel(ClientOptions.defaults());
+    private final JettyChannel channel = new JettyChannel(Untimed.options());
 
     @AutoClose
     private ServerSocket server;

@@ -2,10 +2,10 @@ package io.e3fx.client.v3.rpc;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.messages.TxnRequest;
+import io.e3fx.testkit.Untimed;
 import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
@@ -35,7 +35,7 @@ class ProxyRejectionTest {
             }
         });
         proxy.start();
-        V3Calls calls = new V3Calls(Endpoint.parseList("127.0.0.1:" + port.getLocalPort()), ClientOptions.defaults());
+        V3Calls calls = new V3Calls(Endpoint.parseList("127.0.0.1:" + port.getLocalPort()), Untimed.options());
         try {
             assertThatThrownBy(() -> calls.call(V3Method.TXN, TxnRequest.getDefaultInstance()))
                     .isInstanceOf(RejectedException.class)

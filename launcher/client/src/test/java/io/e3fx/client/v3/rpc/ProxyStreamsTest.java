@@ -3,12 +3,12 @@ package io.e3fx.client.v3.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.messages.StatusRequest;
 import io.e3fx.messages.TxnRequest;
+import io.e3fx.testkit.Untimed;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Map;
@@ -57,7 +57,7 @@ class ProxyStreamsTest {
         port.setHost("127.0.0.1");
         proxy.addConnector(port);
         proxy.start();
-        calls = new V3Calls(Endpoint.parseList("127.0.0.1:" + port.getLocalPort()), ClientOptions.defaults());
+        calls = new V3Calls(Endpoint.parseList("127.0.0.1:" + port.getLocalPort()), Untimed.options());
     }
 
     @AfterEach

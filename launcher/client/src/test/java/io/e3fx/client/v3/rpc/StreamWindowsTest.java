@@ -2,10 +2,10 @@ package io.e3fx.client.v3.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.testkit.Untimed;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -40,7 +40,7 @@ class StreamWindowsTest {
     }
 
     private static int window(Duration idleTimeout) throws IOException {
-        JettyChannel channel = new JettyChannel(ClientOptions.defaults());
+        JettyChannel channel = new JettyChannel(Untimed.options());
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Endpoint endpoint = Endpoint.parse("http://127.0.0.1:" + server.getLocalPort());
             var start =

@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.etcdctl.v2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.FakeMember;
+import io.e3fx.launcher.cli.CommandRun;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -49,7 +50,7 @@ class ClusterCommandsTest {
     @Test
     void healthReportsEachMemberAndItsProblem() {
         assertThat(ctl("", "cluster-health"))
-                .isEqualTo(new CtlRun(5, """
+                .isEqualTo(new CommandRun(5, """
                                 member a is healthy: got healthy result from %1$s
                                 failed to check the health of member b on %3$s: Get "%3$s/health": dial tcp 127.0.0.1:1: connect: connection refused
                                 member b is unhealthy: got unhealthy result from %2$s
@@ -62,12 +63,12 @@ class ClusterCommandsTest {
 
     @Test
     void removalSucceedsIfMemberWasRemovedConcurrently() {
-        assertThat(ctl("", "member", "remove", "b")).isEqualTo(new CtlRun(0, "Removed member b from cluster\n", ""));
+        assertThat(ctl("", "member", "remove", "b")).isEqualTo(new CommandRun(0, "Removed member b from cluster\n", ""));
     }
 
     @Test
     void suggestsIdWhenGivenMemberName() {
-        assertThat(ctl("", "member", "remove", "two")).isEqualTo(new CtlRun(1, "", """
+        assertThat(ctl("", "member", "remove", "two")).isEqualTo(new CommandRun(1, "", """
                                 Found a member named two; if this is correct, please use its ID, eg:
                                 \te3fx ctl member remove b
                                 Couldn't find a member in the cluster with an ID of two.
@@ -87,15 +88,15 @@ class ClusterCommandsTest {
     @Test
     void rejectsPasswordChangeForUnknownUser() {
         assertThat(ctl("secret\n", "user", "passwd", "bob"))
-                .isEqualTo(new CtlRun(1, "New password: \n", "auth: User bob does not exist.\n"));
+                .isEqualTo(new CommandRun(1, "New password: \n", "auth: User bob does not exist.\n"));
         assertThat(member.lines()).noneMatch(line -> line.startsWith("PUT"));
     }
 
     @Test
     void rejectsBackupCommandRegardlessOfOptions() {
-        CtlRun runResult = ctl("", "backup", "--data-dir", "a", "--backup-dir=b", "--with-v3");
+        CommandRun runResult = ctl("", "backup", "--data-dir", "a", "--backup-dir=b", "--with-v3");
 
-        assertThat(runResult.status()).isEqualTo(1);
+        runResult.assertStatus(1);
         assertThat(runResult.err()).startsWith("backup is not supported").hasLineCount(1);
         assertThat(member.requests()).isEmpty();
     }
@@ -110,10 +111,10 @@ class ClusterCommandsTest {
         """.formatted(member.endpoint(), unhealthy.endpoint(), UNREACHABLE);
     }
 
-    private CtlRun ctl(String input, String... arguments) {
+    private CommandRun ctl(String input, String... arguments) {
         String[] all = new String[arguments.length + 1];
         all[0] = "ctl";
         System.arraycopy(arguments, 0, all, 1, arguments.length);
-        return CtlRun.of(input, Map.of("ETCDCTL_ENDPOINTS", member.endpoint().toString()), all);
+        return CommandRun.untimed(input, Map.of("ETCDCTL_ENDPOINTS", member.endpoint().toString()), all);
     }
 }

@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.etcdctl.v2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.FakeMember;
+import io.e3fx.launcher.cli.CommandRun;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -48,7 +49,7 @@ class ConnectionTest {
 
     @Test
     void promptsForMissingPassword() {
-        assertThat(ctl("secret\nrest", "-u", "root", "set", "/k")).isEqualTo(new CtlRun(0, "Password: \nv\n", ""));
+        assertThat(ctl("secret\nrest", "-u", "root", "set", "/k")).isEqualTo(new CommandRun(0, "Password: \nv\n", ""));
         assertThat(authorization()).isEqualTo("Basic cm9vdDpzZWNyZXQ=");
         assertThat(member.requests().getLast().body()).isEqualTo("value=rest");
     }
@@ -57,7 +58,7 @@ class ConnectionTest {
     void readsUserFromEnvironment() {
         Map<String, String> environment = Map.of("ETCDCTL_ENDPOINTS", url(), "ETCDCTL_USERNAME", "root:secret");
 
-        assertThat(CtlRun.of("", environment, "ctl", "get", "/k").status()).isZero();
+        CommandRun.untimed("", environment, "ctl", "get", "/k").assertStatus(0);
         assertThat(authorization()).isEqualTo("Basic cm9vdDpzZWNyZXQ=");
     }
 
@@ -65,15 +66,13 @@ class ConnectionTest {
     void optionOverridesEnvironment() {
         Map<String, String> environment = Map.of("ETCDCTL_ENDPOINTS", "http://127.0.0.1:1");
 
-        assertThat(CtlRun.of("", environment, "ctl", "-C", url(), "get", "/k").status())
-                .isZero();
+        CommandRun.untimed("", environment, "ctl", "-C", url(), "get", "/k").assertStatus(0);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ETCDCTL_ENDPOINTS", "ETCDCTL_ENDPOINT", "ETCDCTL_PEERS"})
     void readsEndpointsFromEnvironment(String variable) {
-        assertThat(CtlRun.of("", Map.of(variable, url()), "ctl", "get", "/k").status())
-                .isZero();
+        CommandRun.untimed("", Map.of(variable, url()), "ctl", "get", "/k").assertStatus(0);
     }
 
     @Test
@@ -81,17 +80,17 @@ class ConnectionTest {
         String rejection = "--discovery-srv is not supported: specify the members with --endpoints URL[,URL]\n";
         Map<String, String> environment = Map.of("ETCDCTL_DISCOVERY_SRV", "example.org");
 
-        assertThat(ctl("", "--discovery-srv", "example.org", "ls")).isEqualTo(new CtlRun(1, "", rejection));
-        assertThat(CtlRun.of("", environment, "ctl", "ls")).isEqualTo(new CtlRun(1, "", rejection));
-        assertThat(ctl("", "--insecure-discovery", "get", "/k").status()).isZero();
+        assertThat(ctl("", "--discovery-srv", "example.org", "ls")).isEqualTo(new CommandRun(1, "", rejection));
+        assertThat(CommandRun.untimed("", environment, "ctl", "ls")).isEqualTo(new CommandRun(1, "", rejection));
+        ctl("", "--insecure-discovery", "get", "/k").assertStatus(0);
     }
 
     @Test
     void reportsMissingCertificateFiles() {
         assertThat(ctl("", "--ca-file", "/no/such.pem", "ls"))
-                .isEqualTo(new CtlRun(1, "", "open /no/such.pem: no such file or directory\n"));
+                .isEqualTo(new CommandRun(1, "", "open /no/such.pem: no such file or directory\n"));
         assertThat(ctl("", "--cert-file", "/no/such.pem", "ls"))
-                .isEqualTo(new CtlRun(1, "", "open /no/such.pem: no such file or directory\n"));
+                .isEqualTo(new CommandRun(1, "", "open /no/such.pem: no such file or directory\n"));
         assertThat(ctl("", "--cert-file", "client/src/test/resources/tls/client-ec.pem", "ls")
                         .err())
                 .contains("a certificate and its key are both required");
@@ -104,14 +103,14 @@ class ConnectionTest {
 
         // Use --no-sync to skip member discovery, which could time out before the get request is sent.
         assertThat(ctl("", "--no-sync", "--timeout", "50ms", "get", "/k"))
-                .isEqualTo(new CtlRun(4, "", """
+                .isEqualTo(new CommandRun(4, "", """
                                 Error:  client: etcd cluster is unavailable or misconfigured; error #0: client: endpoint %1$s exceeded header timeout
 
                                 error #0: client: endpoint %1$s exceeded header timeout
 
                                 """.formatted(url())));
         assertThat(ctl("", "--no-sync", "--timeout", "0", "--total-timeout", "50ms", "get", "/k"))
-                .isEqualTo(new CtlRun(4, "", "Error:  context deadline exceeded\n"));
+                .isEqualTo(new CommandRun(4, "", "Error:  context deadline exceeded\n"));
         never.countDown();
     }
 
@@ -121,7 +120,7 @@ class ConnectionTest {
         members.set((_, _) -> await(never));
 
         assertThat(ctl("", "--timeout", "0", "--total-timeout", "50ms", "get", "/k"))
-                .isEqualTo(new CtlRun(2, "", "Error:  context deadline exceeded\n"));
+                .isEqualTo(new CommandRun(2, "", "Error:  context deadline exceeded\n"));
         never.countDown();
     }
 
@@ -129,7 +128,7 @@ class ConnectionTest {
     void usesGivenEndpointIfMemberDiscoveryFails() {
         members.set((_, out) -> FakeMember.write(out, 503, "text/plain", "", "busy\n"));
 
-        assertThat(ctl("", "get", "/k")).isEqualTo(new CtlRun(0, "v\n", ""));
+        assertThat(ctl("", "get", "/k")).isEqualTo(new CommandRun(0, "v\n", ""));
     }
 
     @Test
@@ -137,7 +136,7 @@ class ConnectionTest {
         members.set((_, out) -> advertise(out, ""));
 
         assertThat(ctl("", "get", "/k"))
-                .isEqualTo(new CtlRun(
+                .isEqualTo(new CommandRun(
                         4,
                         "",
                         "etcd cluster has no published client endpoints.\n"
@@ -151,9 +150,9 @@ class ConnectionTest {
         members.set((_, out) -> advertise(out, "\"" + url() + "\",\"" + url() + "/\""));
         keys.set((_, _) -> FakeMember.Script.cut());
 
-        CtlRun runResult = ctl("", "set", "/k", "v");
+        CommandRun runResult = ctl("", "set", "/k", "v");
 
-        assertThat(runResult.status()).isEqualTo(4);
+        runResult.assertStatus(4);
         assertThat(runResult.err())
                 .startsWith("Error:  client: etcd cluster is unavailable or misconfigured; error #0: " + url())
                 .endsWith("The request may have been applied anyway: check before you retry.\n");
@@ -170,7 +169,7 @@ class ConnectionTest {
             FakeMember.write(out, 200, "application/json", FakeMember.INDEXES, VALUE);
         });
 
-        assertThat(ctl("", "get", "/k")).isEqualTo(new CtlRun(0, "v\n", ""));
+        assertThat(ctl("", "get", "/k")).isEqualTo(new CommandRun(0, "v\n", ""));
         assertThat(member.requests()).hasSize(3);
     }
 
@@ -185,11 +184,11 @@ class ConnectionTest {
                         """.formatted(url()));
     }
 
-    private CtlRun ctl(String input, String... arguments) {
+    private CommandRun ctl(String input, String... arguments) {
         String[] all = new String[arguments.length + 1];
         all[0] = "ctl";
         System.arraycopy(arguments, 0, all, 1, arguments.length);
-        return CtlRun.of(input, Map.of("ETCDCTL_ENDPOINTS", url()), all);
+        return CommandRun.untimed(input, Map.of("ETCDCTL_ENDPOINTS", url()), all);
     }
 
     private String url() {

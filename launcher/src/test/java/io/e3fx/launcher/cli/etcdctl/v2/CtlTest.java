@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.etcdctl.v2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.FakeMember;
+import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -56,7 +57,7 @@ class CtlTest {
     @Test
     void memberListPrintsOneMemberPerLine() {
         assertThat(ctl("member", "list"))
-                .isEqualTo(new CtlRun(
+                .isEqualTo(new CommandRun(
                         0,
                         "ad: name=etcd1 peerURLs=http://a:1,http://b:2 clientURLs="
                                 + member.endpoint()
@@ -72,9 +73,9 @@ class CtlTest {
     void memberListWithoutALeaderFails() {
         leader.set((_, out) -> json(out, 503, "{\"message\":\"During election\"}"));
 
-        CtlRun runResult = ctl("member", "list");
+        CommandRun runResult = ctl("member", "list");
 
-        assertThat(runResult.status()).isEqualTo(1);
+        runResult.assertStatus(1);
         assertThat(runResult.out()).isEmpty();
         assertThat(runResult.err()).startsWith("Failed to get leader:  client: etcd cluster is unavailable");
     }
@@ -82,7 +83,7 @@ class CtlTest {
     @Test
     void memberListTakesNoArguments() {
         assertThat(ctl("member", "list", "x"))
-                .isEqualTo(new CtlRun(1, "", "No arguments accepted\nTry: e3fx ctl member list --help\n"));
+                .isEqualTo(new CommandRun(1, "", "No arguments accepted\nTry: e3fx ctl member list --help\n"));
     }
 
     @Test
@@ -91,8 +92,8 @@ class CtlTest {
                 200,
                 "{\"action\":\"get\",\"node\":{\"key\":\"/k\",\"value\":\"é\\nb\",\"modifiedIndex\":1,\"createdIndex\":1}}");
 
-        assertThat(ctl("get", "k")).isEqualTo(new CtlRun(0, "é\nb\n", ""));
-        assertThat(ctl("get", "--quorum", "--sort", "/k", "ignored")).isEqualTo(new CtlRun(0, "é\nb\n", ""));
+        assertThat(ctl("get", "k")).isEqualTo(new CommandRun(0, "é\nb\n", ""));
+        assertThat(ctl("get", "--quorum", "--sort", "/k", "ignored")).isEqualTo(new CommandRun(0, "é\nb\n", ""));
         assertThat(member.lines())
                 .containsExactly(
                         "GET /v2/members",
@@ -107,28 +108,28 @@ class CtlTest {
                 200,
                 "{\"action\":\"get\",\"node\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":1,\"createdIndex\":1}}");
 
-        assertThat(ctl("get", "/d")).isEqualTo(new CtlRun(1, "", "/d: is a directory\n"));
+        assertThat(ctl("get", "/d")).isEqualTo(new CommandRun(1, "", "/d: is a directory\n"));
     }
 
     @Test
     void getOfRootFailsWithEmptyKeyNameInMessage() {
         respond(200, "{\"action\":\"get\",\"node\":{\"dir\":true}}");
 
-        assertThat(ctl("get", "/")).isEqualTo(new CtlRun(1, "", ": is a directory\n"));
+        assertThat(ctl("get", "/")).isEqualTo(new CommandRun(1, "", ": is a directory\n"));
     }
 
     @Test
     void missingKeyFailsWithStatus4() {
         respond(404, "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/missing\",\"index\":9}\n");
 
-        assertThat(ctl("get", "/missing")).isEqualTo(new CtlRun(4, "", "Error:  100: Key not found (/missing) [9]\n"));
+        assertThat(ctl("get", "/missing")).isEqualTo(new CommandRun(4, "", "Error:  100: Key not found (/missing) [9]\n"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"get", "set"})
     void requiresKeyArgument(String command) {
         assertThat(ctl(command))
-                .isEqualTo(new CtlRun(1, "", "Error:  key required\nTry: e3fx ctl " + command + " --help\n"));
+                .isEqualTo(new CommandRun(1, "", "Error:  key required\nTry: e3fx ctl " + command + " --help\n"));
     }
 
     @Test
@@ -137,7 +138,7 @@ class CtlTest {
                 201,
                 "{\"action\":\"set\",\"node\":{\"key\":\"/k\",\"value\":\"v w\",\"modifiedIndex\":1,\"createdIndex\":1}}");
 
-        assertThat(ctl("set", "/k", "v w", "ignored")).isEqualTo(new CtlRun(0, "v w\n", ""));
+        assertThat(ctl("set", "/k", "v w", "ignored")).isEqualTo(new CommandRun(0, "v w\n", ""));
         assertThat(member.requests().getLast().body()).isEqualTo("value=v+w");
     }
 
@@ -159,8 +160,8 @@ class CtlTest {
                 200,
                 "{\"action\":\"set\",\"node\":{\"key\":\"/k\",\"value\":\"-v\",\"modifiedIndex\":1,\"createdIndex\":1}}");
 
-        assertThat(ctl("set", "--", "/k", "-v").status()).isZero();
-        assertThat(ctl("set", "/k", "-v").status()).isZero();
+        ctl("set", "--", "/k", "-v").assertStatus(0);
+        ctl("set", "/k", "-v").assertStatus(0);
         assertThat(member.requests().getLast().body()).isEqualTo("value=-v");
     }
 
@@ -171,9 +172,9 @@ class CtlTest {
                 "{\"action\":\"set\",\"node\":{\"key\":\"/k\",\"value\":\"v\\n\",\"modifiedIndex\":1,\"createdIndex\":1}}");
 
         assertThat(run("v\n", "ctl", "-C", member.endpoint().toString(), "set", "/k"))
-                .isEqualTo(new CtlRun(0, "v\n\n", ""));
+                .isEqualTo(new CommandRun(0, "v\n\n", ""));
         assertThat(member.requests().getLast().body()).isEqualTo("value=v%0A");
-        assertThat(ctl("set", "/k")).isEqualTo(new CtlRun(1, "", "Error:  value required\nTry: e3fx ctl set --help\n"));
+        assertThat(ctl("set", "/k")).isEqualTo(new CommandRun(1, "", "Error:  value required\nTry: e3fx ctl set --help\n"));
     }
 
     @Test
@@ -186,8 +187,8 @@ class CtlTest {
                         + "\"modifiedIndex\":1,\"createdIndex\":1},"
                         + "{\"key\":\"/a\",\"value\":\"1\",\"modifiedIndex\":1,\"createdIndex\":1}]}}");
 
-        assertThat(ctl("ls", "-r")).isEqualTo(new CtlRun(0, "/b\n/b/x\n/b/e\n/a\n", ""));
-        assertThat(ctl("ls", "--recursive", "-p", "--sort")).isEqualTo(new CtlRun(0, "/b/\n/b/x\n/b/e/\n/a\n", ""));
+        assertThat(ctl("ls", "-r")).isEqualTo(new CommandRun(0, "/b\n/b/x\n/b/e\n/a\n", ""));
+        assertThat(ctl("ls", "--recursive", "-p", "--sort")).isEqualTo(new CommandRun(0, "/b/\n/b/x\n/b/e/\n/a\n", ""));
         assertThat(member.lines().getLast()).isEqualTo("GET /v2/keys/?recursive=true&sorted=true");
     }
 
@@ -197,7 +198,7 @@ class CtlTest {
                 200,
                 "{\"action\":\"get\",\"node\":{\"key\":\"/k\",\"value\":\"\",\"modifiedIndex\":1,\"createdIndex\":1}}");
 
-        assertThat(ctl("ls", "-p", "/k")).isEqualTo(new CtlRun(0, "/k\n", ""));
+        assertThat(ctl("ls", "-p", "/k")).isEqualTo(new CommandRun(0, "/k\n", ""));
     }
 
     @Test
@@ -206,7 +207,7 @@ class CtlTest {
         String second = unreachable();
 
         assertThat(run("", "ctl", "-C", "http://" + first + ",http://" + second, "get", "/k"))
-                .isEqualTo(new CtlRun(2, "", """
+                .isEqualTo(new CommandRun(2, "", """
                                 Error:  client: etcd cluster is unavailable or misconfigured; error #0: dial tcp %1$s: connect: connection refused
                                 ; error #1: dial tcp %2$s: connect: connection refused
 
@@ -218,9 +219,7 @@ class CtlTest {
 
     @Test
     void unreachableClusterWithNoSyncFailsWithStatus4() {
-        assertThat(run("", "ctl", "--no-sync", "-C", "http://" + unreachable(), "get", "/k")
-                        .status())
-                .isEqualTo(4);
+        run("", "ctl", "--no-sync", "-C", "http://" + unreachable(), "get", "/k").assertStatus(4);
     }
 
     @Test
@@ -229,7 +228,7 @@ class CtlTest {
 
         String line = "error #0: client: etcd member " + member.endpoint() + " has no leader\n";
         assertThat(run("", "ctl", "--no-sync", "-C", member.endpoint().toString(), "get", "/k"))
-                .isEqualTo(new CtlRun(
+                .isEqualTo(new CommandRun(
                         4,
                         "",
                         "Error:  client: etcd cluster is unavailable or misconfigured; " + line + "\n" + line + "\n"));
@@ -240,7 +239,7 @@ class CtlTest {
         keys.set((_, out) -> FakeMember.write(out, 404, "text/plain", "", "404 page not found\n"));
 
         assertThat(ctl("get", "/k"))
-                .isEqualTo(new CtlRun(
+                .isEqualTo(new CommandRun(
                         4,
                         "",
                         "Error:  client: response is invalid json."
@@ -255,30 +254,26 @@ class CtlTest {
         Map<String, String> environment =
                 Map.of("ETCDCTL_ENDPOINTS", member.endpoint().toString());
 
-        assertThat(CtlRun.of("", environment, "ctl", "get", "/k").status()).isZero();
+        CommandRun.untimed("", environment, "ctl", "get", "/k").assertStatus(0);
         assertThat(member.requests()).hasSize(2);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-C", "--endpoints", "-endpoints", "--peers", "--endpoint"})
     void acceptsAliasesOfEndpointsOption(String option) {
-        assertThat(run("", "ctl", option, member.endpoint().toString(), "member", "list")
-                        .status())
-                .isZero();
-        assertThat(run("", "ctl", option + "=" + member.endpoint(), "member", "list")
-                        .status())
-                .isZero();
+        run("", "ctl", option, member.endpoint().toString(), "member", "list").assertStatus(0);
+        run("", "ctl", option + "=" + member.endpoint(), "member", "list").assertStatus(0);
     }
 
     @Test
     void exitsWith1OnUsageErrorAnd3OnUnknownCommand() {
-        assertThat(run("", "ctl", "-C", "ftp://x", "ls").status()).isEqualTo(1);
-        assertThat(run("", "ctl", "ls", "--nosuch").status()).isEqualTo(1);
-        assertThat(run("", "ctl", "set", "--ttl", "abc", "/k", "v").status()).isEqualTo(1);
+        run("", "ctl", "-C", "ftp://x", "ls").assertStatus(1);
+        run("", "ctl", "ls", "--nosuch").assertStatus(1);
+        run("", "ctl", "set", "--ttl", "abc", "/k", "v").assertStatus(1);
         assertThat(run("", "ctl", "nosuch"))
-                .isEqualTo(new CtlRun(3, "", "No help topic for 'nosuch'\nTry: e3fx ctl --help\n"));
+                .isEqualTo(new CommandRun(3, "", "No help topic for 'nosuch'\nTry: e3fx ctl --help\n"));
         assertThat(run("", "ctl", "member", "nosuch"))
-                .isEqualTo(new CtlRun(3, "", "No help topic for 'nosuch'\nTry: e3fx ctl member --help\n"));
+                .isEqualTo(new CommandRun(3, "", "No help topic for 'nosuch'\nTry: e3fx ctl member --help\n"));
     }
 
     private void respond(int status, String json) {
@@ -289,7 +284,7 @@ class CtlTest {
         FakeMember.write(out, status, "application/json", "", json);
     }
 
-    private CtlRun ctl(String... arguments) {
+    private CommandRun ctl(String... arguments) {
         String[] all = new String[arguments.length + 3];
         all[0] = "ctl";
         all[1] = "-C";
@@ -298,8 +293,8 @@ class CtlTest {
         return run("", all);
     }
 
-    private static CtlRun run(String input, String... arguments) {
-        return CtlRun.of(input, Map.of(), arguments);
+    private static CommandRun run(String input, String... arguments) {
+        return CommandRun.untimed(input, Map.of(), arguments);
     }
 
     private static String unreachable() {

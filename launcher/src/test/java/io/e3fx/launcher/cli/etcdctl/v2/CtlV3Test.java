@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
+import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cli.Main;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.messages.AlarmMember;
@@ -97,7 +98,7 @@ class CtlV3Test {
                 "compaction 5 --physical | KV/Compact           | {'revision':'5','physical':true}"
             })
     void translatesArgumentsIntoRequest(String arguments, String method, String body) throws IOException {
-        assertThat(ctl(arguments.split(" +")).status()).isZero();
+        ctl(arguments.split(" +")).assertStatus(0);
 
         assertThat(member.calls().getLast().method()).isEqualTo(method);
         assertThat(lastRequest(member)).isEqualTo(body);
@@ -126,15 +127,15 @@ class CtlV3Test {
                 .startsWith("{\"header\":{\"cluster_id\":14841639068965178418,")
                 .endsWith("\"version\":2,\"value\":\"wqL/Cg==\"}],\"count\":1}\n");
         assertThat(ctl("get", "a", "-w", "table"))
-                .isEqualTo(new CtlRun(4, "", "Error: table not supported as output format\n"));
+                .isEqualTo(new CommandRun(4, "", "Error: table not supported as output format\n"));
     }
 
     @ParameterizedTest
     @CsvSource({"--debug", "--discovery-srv=x", "--keepalive-time=2s"})
     void rejectsUnsupportedEtcdctlFlags(String flag) {
-        CtlRun runResult = ctl("get", "a", flag);
+        CommandRun runResult = ctl("get", "a", flag);
 
-        assertThat(runResult.status()).isEqualTo(1);
+        runResult.assertStatus(1);
         assertThat(runResult.err())
                 .startsWith("Error: " + flag.split("=")[0] + " is not supported by e3fx; use etcd's own etcdctl");
     }
@@ -163,15 +164,11 @@ class CtlV3Test {
                         .build());
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream pipe = new PrintStream(out, true, StandardCharsets.UTF_8);
-        assertThat(Main.run(
-                        new Console(InputStream.nullInputStream(), pipe, pipe),
-                        environment(),
-                        "ctl",
-                        "role",
-                        "get",
-                        "r"))
-                .isZero();
-        assertThat(out.toString(StandardCharsets.ISO_8859_1)).contains("[\u00c2, \u00ff)");
+        int status = Main.run(new Console(InputStream.nullInputStream(), pipe, pipe), environment(), "ctl", "role", "get", "r");
+
+        String printed = out.toString(StandardCharsets.ISO_8859_1);
+        assertThat(status).as(printed).isZero();
+        assertThat(printed).contains("[\u00c2, \u00ff)");
     }
 
     @Test
@@ -184,7 +181,7 @@ class CtlV3Test {
     @Test
     void alarmsAreListedAndDisarmed() {
         member.respond(Status.OK, nospace());
-        CtlRun printed = new CtlRun(0, "memberID:10276657743932975437 alarm:NOSPACE \n", "");
+        CommandRun printed = new CommandRun(0, "memberID:10276657743932975437 alarm:NOSPACE \n", "");
 
         assertThat(ctl("alarm", "list")).isEqualTo(printed);
         assertThat(ctl("alarm", "disarm")).isEqualTo(printed);
@@ -202,9 +199,9 @@ class CtlV3Test {
         member.respond(Status.OK, RangeResponse.getDefaultInstance());
         member.respond(Status.OK, nospace());
 
-        CtlRun runResult = ctl("endpoint", "health");
+        CommandRun runResult = ctl("endpoint", "health");
 
-        assertThat(runResult.status()).isEqualTo(1);
+        runResult.assertStatus(1);
         assertThat(runResult.err())
                 .endsWith(
                         " is unhealthy: failed to commit proposal: Active Alarm(s): NOSPACE \nError: unhealthy cluster\n");
@@ -230,7 +227,7 @@ class CtlV3Test {
                         .setRemainingBytes(4096)
                         .build());
 
-        assertThat(ctl("snapshot", "save", file.toString()).status()).isEqualTo(5);
+        ctl("snapshot", "save", file.toString()).assertStatus(5);
         assertThat(file).hasContent("good");
         assertThat(folder.toFile().list()).containsExactly("backup.db");
     }
@@ -243,12 +240,12 @@ class CtlV3Test {
 
     @Test
     void acceptsFlagsBeforeOrAfterCommand() {
-        CtlRun before =
-                CtlRun.of("", Map.of("ETCDCTL_API", "3"), "ctl", "--endpoints=" + member.endpoint(), "put", "a", "b");
-        CtlRun behind =
-                CtlRun.of("", Map.of("ETCDCTL_API", "3"), "ctl", "put", "a", "b", "--endpoints", member.endpoint());
+        CommandRun before =
+                CommandRun.untimed("", Map.of("ETCDCTL_API", "3"), "ctl", "--endpoints=" + member.endpoint(), "put", "a", "b");
+        CommandRun behind =
+                CommandRun.untimed("", Map.of("ETCDCTL_API", "3"), "ctl", "put", "a", "b", "--endpoints", member.endpoint());
 
-        assertThat(before).isEqualTo(new CtlRun(0, "OK\n", "")).isEqualTo(behind);
+        assertThat(before).isEqualTo(new CommandRun(0, "OK\n", "")).isEqualTo(behind);
     }
 
     @Test
@@ -257,10 +254,10 @@ class CtlV3Test {
                 Status.OK,
                 TxnResponse.newBuilder().setHeader(HEADER).setSucceeded(true).build());
 
-        CtlRun runResult = CtlRun.of(
+        CommandRun runResult = CommandRun.untimed(
                 "val(\"a\\x00\") = \"b\"\nmod(\"a\") > \"1\"\n\nput a 'b c'\n\ndel a\n\n", environment(), "ctl", "txn");
 
-        assertThat(runResult).isEqualTo(new CtlRun(0, "SUCCESS\n", ""));
+        assertThat(runResult).isEqualTo(new CommandRun(0, "SUCCESS\n", ""));
         assertThat(lastRequest(member))
                 .isEqualTo("{'compare':[{'target':'VALUE','key':'YQA=','value':'Yg=='},"
                         + "{'result':'GREATER','target':'MOD','key':'YQ==','mod_revision':'1'}],"
@@ -274,7 +271,7 @@ class CtlV3Test {
                 Status.OK, AuthenticateResponse.newBuilder().setToken("t.9").build());
         member.respond(Status.OK, PutResponse.getDefaultInstance());
 
-        assertThat(ctl("put", "a", "b", "--user=ann:geheim").status()).isZero();
+        ctl("put", "a", "b", "--user=ann:geheim").assertStatus(0);
 
         assertThat(member.calls())
                 .extracting(FakeGrpcMember.Call::method)
@@ -288,7 +285,7 @@ class CtlV3Test {
         member.respond(Status.UNAVAILABLE.withDescription("etcdserver: request timed out"));
 
         assertThat(ctl("get", "a"))
-                .isEqualTo(new CtlRun(1, "", "Error: etcdserver: request timed out\n"))
+                .isEqualTo(new CommandRun(1, "", "Error: etcdserver: request timed out\n"))
                 .isEqualTo(ctl("put", "a", "b"));
     }
 
@@ -297,14 +294,14 @@ class CtlV3Test {
         String unreachable = "http://127.0.0.1:" + FreePorts.next();
 
         assertThat(ctl("put", "a", "b", "--endpoints=" + unreachable))
-                .isEqualTo(new CtlRun(1, "", "Error: " + unreachable + ": connection refused\n"));
+                .isEqualTo(new CommandRun(1, "", "Error: " + unreachable + ": connection refused\n"));
     }
 
     @Test
     void doesNotRetryWriteWithUnknownOutcome() {
         member.respond(STOPPED);
 
-        assertThat(ctl("put", "a", "b", bothEndpoints()).status()).isEqualTo(1);
+        ctl("put", "a", "b", bothEndpoints()).assertStatus(1);
         assertThat(second.calls()).isEmpty();
     }
 
@@ -316,7 +313,7 @@ class CtlV3Test {
                 LeaseKeepAliveResponse.newBuilder().setID(255).setTTL(60).build());
 
         assertThat(ctl("lease", "keep-alive", "ff", "--once", bothEndpoints()))
-                .isEqualTo(new CtlRun(0, "lease 00000000000000ff keepalived with TTL(60)\n", ""));
+                .isEqualTo(new CommandRun(0, "lease 00000000000000ff keepalived with TTL(60)\n", ""));
     }
 
     @Test
@@ -326,10 +323,10 @@ class CtlV3Test {
         second.respond(Status.OK, RangeResponse.newBuilder().setHeader(HEADER).build());
         second.respond(Status.OK, created(), canceled());
 
-        CtlRun runResult = ctl("watch", "a", "--rev=2", bothEndpoints());
+        CommandRun runResult = ctl("watch", "a", "--rev=2", bothEndpoints());
 
         assertThat(runResult.out()).isEqualTo("PUT\na\nb\n");
-        assertThat(runResult.status()).isEqualTo(5);
+        runResult.assertStatus(5);
         assertThat(lastRequest(second)).isEqualTo("{'create_request':{'key':'YQ==','start_revision':'4'}}");
     }
 
@@ -367,7 +364,7 @@ class CtlV3Test {
     void watchExitsWhenOutputIsClosed() {
         member.respond(Status.OK, created(), events(1, "b"), canceled());
 
-        assertThat(statusWithClosedOutput("ctl", "watch", "a")).isZero();
+        withClosedOutput("ctl", "watch", "a").assertStatus(0);
     }
 
     @Test
@@ -375,7 +372,7 @@ class CtlV3Test {
         member.respond(Status.OK, LeaseKeepAliveResponse.newBuilder().setTTL(1).build());
         member.respond(STOPPED);
 
-        assertThat(statusWithClosedOutput("ctl", "lease", "keep-alive", "ff")).isZero();
+        withClosedOutput("ctl", "lease", "keep-alive", "ff").assertStatus(0);
     }
 
     @ParameterizedTest
@@ -385,12 +382,10 @@ class CtlV3Test {
         Map<String, String> variables = new HashMap<>(environment());
         Map.of(on, "PUT\n\\x61\n\\x62\n", off, "PUT\na\nb\n").forEach((spelling, printed) -> {
             variables.put("ETCDCTL_HEX", spelling);
-            assertThat(CtlRun.of("", variables, "ctl", "watch", "a").out()).isEqualTo(printed);
+            assertThat(CommandRun.untimed("", variables, "ctl", "watch", "a").out()).isEqualTo(printed);
             assertThat(ctl("watch", "a", "--debug=" + off, "--hex=" + spelling).out())
                     .isEqualTo(printed);
-            assertThat(CtlRun.of("", Map.of(), "du", "--json=" + spelling, "--insecure-transport=" + spelling, "--help")
-                            .status())
-                    .isZero();
+            CommandRun.untimed("", Map.of(), "du", "--json=" + spelling, "--insecure-transport=" + spelling, "--help").assertStatus(0);
         });
     }
 
@@ -404,7 +399,7 @@ class CtlV3Test {
                         .build());
 
         assertThat(ctl("auth", "status"))
-                .isEqualTo(new CtlRun(0, "Authentication Status: true\nAuthRevision: 4\n", ""));
+                .isEqualTo(new CommandRun(0, "Authentication Status: true\nAuthRevision: 4\n", ""));
         assertThat(member.calls().getLast().method()).isEqualTo("Auth/AuthStatus");
     }
 
@@ -414,10 +409,12 @@ class CtlV3Test {
                 .isEqualTo("Permission of range [, <open ended> is revoked from role r\n");
     }
 
-    private int statusWithClosedOutput(String... arguments) {
+    private CommandRun withClosedOutput(String... arguments) {
         PrintStream closed = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
         closed.close();
-        return Main.run(new Console(InputStream.nullInputStream(), closed, closed), environment(), arguments);
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Console console = new Console(InputStream.nullInputStream(), closed, new PrintStream(err, true, StandardCharsets.UTF_8));
+        return new CommandRun(Main.run(console, environment(), arguments), "", err.toString(StandardCharsets.UTF_8));
     }
 
     private static WatchResponse created() {
@@ -461,14 +458,14 @@ class CtlV3Test {
         return "--endpoints=" + member.endpoint() + "," + second.endpoint();
     }
 
-    private CtlRun ctl(String... arguments) {
+    private CommandRun ctl(String... arguments) {
         String[] all = new String[arguments.length + 1];
         all[0] = "ctl";
         System.arraycopy(arguments, 0, all, 1, arguments.length);
-        return CtlRun.of("", environment(), all);
+        return CommandRun.untimed("", environment(), all);
     }
 
     private Map<String, String> environment() {
-        return Map.of("ETCDCTL_API", "3", "ETCDCTL_ENDPOINTS", member.endpoint());
+        return CommandRun.untimedVariables(Map.of("ETCDCTL_API", "3", "ETCDCTL_ENDPOINTS", member.endpoint()));
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** The only window test of a plain {@code mvn verify}: one click, a leader, the tree, the editor and HTTP. */
+/** The main job from end to end: one click, a leader, the tree, the editor and HTTP. */
 @Timeout(300)
 @ExtendWith({FxExtension.class, DefaultPorts.class})
 class MainJobIT {

@@ -26,6 +26,16 @@ class KeychainEditTest {
     }
 
     @Test
+    void sameAddressBehindAnotherSshHostHasItsOwnEntry() {
+        assertThat(KeychainEdit.userEntry(throughSsh("prod"))).contains("ann at localhost:2379 (ssh prod)");
+        assertThat(KeychainEdit.userEntry(throughSsh("staging"))).contains("ann at localhost:2379 (ssh staging)");
+    }
+
+    private static ConnectForm throughSsh(String host) {
+        return new ConnectForm("localhost:2379", "ann", "", ANN.form().files(), "", "", Set.of(), '/', host, "", "", "");
+    }
+
+    @Test
     void deletingOrUntickingDeletesBothEntries() {
         KeychainEdit both = new KeychainEdit(Map.of(), Set.of("ann at a:2379", "key client.key"), Map.of());
         Connection unticked = connection("ann", "a:2379", Secrets.ASKED);

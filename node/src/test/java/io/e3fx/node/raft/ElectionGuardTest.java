@@ -36,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Stalls the election thread of a real member. No election timeout elapses, so the test starts each election. */
 @Timeout(60)
-@Tag("extended")
 class ElectionGuardTest {
     private RaftCluster cluster;
     private Division candidate;
@@ -62,6 +61,7 @@ class ElectionGuardTest {
     }
 
     @Test
+    @Tag("extended")
     void lateWinnerDoesNotLeadLaterTerm() throws Exception {
         try (Hold firstVote = new Hold();
                 Hold secondVote = new Hold()) {
@@ -84,6 +84,7 @@ class ElectionGuardTest {
         assertThat(candidate.getInfo().getCurrentTerm()).isEqualTo(laterTerm + 1);
     }
 
+    /** Runs by default, because another Ratis could silently omit the callback that installs the guard. */
     @Test
     void ownVoteDoesNotOverwriteLaterVote() throws Exception {
         FutureTask<RequestVoteReplyProto> vote =

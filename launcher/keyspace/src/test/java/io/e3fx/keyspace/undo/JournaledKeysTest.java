@@ -80,6 +80,17 @@ class JournaledKeysTest {
         assertThat(cluster.value("/k")).contains("1");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void undoOfCreateKeepsLaterEditOfAnotherClient(ApiVersion api) {
+        cluster.use(api);
+        keys.create(Key.of("/k"), Bytes.of("mine"), Ttl.NONE);
+        cluster.put("/k", "theirs");
+
+        assertThat(undo().failures()).singleElement().matches(TaskFailure::isConflict);
+        assertThat(cluster.value("/k")).contains("theirs");
+    }
+
     @Test
     void undoesRawRequest() throws Exception {
         cluster.use(ApiVersion.V2);

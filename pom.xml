@@ -86,11 +86,13 @@
     <!-- Lint takes longer than all compilation together. .ci/check and .ci/run enable it. -->
     <lint.skip>true</lint.skip>
     <test.argLine/>
+    <!-- A module that uses JavaFX hides the one that some JDKs include. -->
+    <test.moduleArgs/>
     <!-- Test JVMs exit before the optimizing JIT compiler pays off. The sizes avoid full collections. Only Linux has the option for huge pages. -->
     <test.jvmArgs>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:InitialRAMPercentage=4 -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvmArgs>
     <!-- Many tests provoke errors, so their output goes to files. FailedTestOutput names the file of a test that fails. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <test.commonArgs>-Duser.language=en -Duser.country=US --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -De3fx.test.fork=${surefire.forkNumber} -Dkeystore.pkcs12.keyPbeIterationCount=1 ${test.jvmArgs}</test.commonArgs>
+    <test.commonArgs>-Duser.language=en -Duser.country=US --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -De3fx.test.fork=${surefire.forkNumber} -Dkeystore.pkcs12.keyPbeIterationCount=1 -Djunit.jupiter.execution.timeout.lifecycle.method.default=15m ${test.jvmArgs} ${test.moduleArgs}</test.commonArgs>
     <!-- Variables that would lead a test to the user's own cluster or proxy, or add a line to the output of each JVM. -->
     <test.userVariables>E3FX_CLUSTER,E3FX_CONTROL_TOKEN,E3FX_CONTROL_URL,E3FX_EXPORTED,E3FX_LISTEN_ENDPOINTS,ETCDCTL_API,ETCDCTL_CACERT,ETCDCTL_CA_FILE,ETCDCTL_CERT,ETCDCTL_CERT_FILE,ETCDCTL_COMMAND_TIMEOUT,ETCDCTL_DIAL_TIMEOUT,ETCDCTL_ENDPOINT,ETCDCTL_ENDPOINTS,ETCDCTL_KEY,ETCDCTL_KEY_FILE,ETCDCTL_PASSWORD,ETCDCTL_USER,ETCDCTL_USERNAME,ETCDCTL_WRITE_OUT,ALL_PROXY,HTTPS_PROXY,HTTP_PROXY,all_proxy,http_proxy,https_proxy,JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</test.userVariables>
     <!-- JVMs that run test classes in parallel. At most 3: see FreePorts. -->

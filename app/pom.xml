@@ -8,6 +8,7 @@
   <properties>
     <!-- TestFX moves the mouse in up to 200 steps by default. Headless windows are laid out, but not painted; that mode trips an assertion in JavaFX. -->
     <test.argLine>-Dglass.platform=Headless -Dprism.order=sw -Dtestfx.robot.move_max_count=4 -Dquantum.norenderjobs=true -da:com.sun.javafx...</test.argLine>
+    <test.moduleArgs>@src/main/jvm/own-javafx.options --add-modules=jdk.httpserver</test.moduleArgs>
     <!-- These tests are bound by CPU time, and each JVM compiles JavaFX again. -->
     <test.forks>2</test.forks>
   </properties>

@@ -7,6 +7,7 @@
 
   <properties>
     <test.argLine>-Dglass.platform=Headless -Dprism.order=sw</test.argLine>
+    <test.moduleArgs>--limit-modules=java.se,jdk.unsupported</test.moduleArgs>
     <test.forks>1</test.forks>
     <!-- These tests are short and log nothing. -->
     <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>

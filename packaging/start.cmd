@@ -41,6 +41,7 @@ if %_E3FX_ARCH%=="aarch64" goto arm
 call :options window
 set "_E3FX_MODULES="
 if defined _E3FX_JAVAFX set _E3FX_MODULES="--module-path=%_E3FX_JAVAFX%"
+if defined _E3FX_JAVAFX call :hide_javafx_of_jdk
 "%_E3FX_JDK%\bin\java.exe" %_E3FX_OPTIONS% %_E3FX_MODULES% io.e3fx.app.Main %_E3FX_REST%
 exit /b %ERRORLEVEL%
 
@@ -63,7 +64,14 @@ for %%F in (node-*.aot) do set _E3FX_AOT="-XX:AOTCache=%_E3FX_USER_CACHES%\%%F"
 popd
 exit /b 0
 
-rem Sets the JVM options of the given program, "command" or "window".
+rem If the JDK includes another JavaFX, puts ours on the class path. The later -cp replaces the earlier one.
+:hide_javafx_of_jdk
+if not exist "%_E3FX_JDK%\lib\javafx.properties" exit /b 0
+call :options own-javafx
+set _E3FX_MODULES=--add-modules=jdk.crypto.mscapi -cp "%_E3FX_JAVAFX%\*;%_E3FX_LIB%\app\*"
+exit /b 0
+
+rem Sets the JVM options from the given file: "command", "window" or "own-javafx".
 :options
 set _E3FX_OPTIONS="@%_E3FX_LIB%\app\%1.options" -cp "%_E3FX_LIB%\app\*" "-De3fx.node.lib=%_E3FX_LIB%\node" "-De3fx.command=%_E3FX_SCRIPT%" "-De3fx.build=%_E3FX_BUILD%" "-De3fx.cache=%_E3FX_USER_CACHES%" "-De3fx.javafx=%_E3FX_JAVAFX%"
 rem The JVM would report an outdated cache on standard output, where scripts expect the command's result.

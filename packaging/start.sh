@@ -127,15 +127,26 @@ find_own_command() {
     esac
 }
 
+java_includes_javafx() {
+    [ -e "$java_home/lib/javafx.properties" ] || grep -qs '^MODULES=.*javafx\.' "$java_home/release"
+}
+
 # Runs $program, which is "command" or "window". Takes JVM options, the main class and its arguments.
 exec_java() {
     jars=$(LC_ALL=C && class_path)
     cache=${user_caches:-$lib/app}/$program.aot
     # The JVM would report an outdated cache on standard output, where scripts expect the command's result.
     [ -r "$cache" ] && set -- '-Xlog:aot*=off,cds*=off' "-XX:AOTCache=$cache" "$@"
-    [ "$program" = window ] && [ -n "$javafx" ] && set -- "--module-path=$javafx" "$@"
+    options=$program
+    if [ "$program" = window ] && [ -n "$javafx" ]; then
+        if java_includes_javafx; then
+            options=own-javafx jars="$javafx/*:$jars"
+        else
+            set -- "--module-path=$javafx" "$@"
+        fi
+    fi
     find_own_command
-    exec "$java" "@$lib/app/$program.options" -cp "${jars%:}" "-De3fx.node.lib=$lib/node" \
+    exec "$java" "@$lib/app/$options.options" -cp "${jars%:}" "-De3fx.node.lib=$lib/node" \
         "-De3fx.command=$own_command" "-De3fx.build=$built" "-De3fx.cache=$user_caches" "-De3fx.javafx=$javafx" "$@"
 }
 

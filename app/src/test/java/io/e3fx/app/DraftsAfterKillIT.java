@@ -66,7 +66,7 @@ class DraftsAfterKillIT {
                 "-XX:TieredStopAtLevel=1",
                 "-Dglass.platform=Headless",
                 "-Dprism.order=sw",
-                "--enable-native-access=ALL-UNNAMED",
+                "@src/main/jvm/own-javafx.options",
                 "-cp",
                 System.getProperty("java.class.path"),
                 TypingProcess.class.getName(),

@@ -52,7 +52,7 @@ final class MinimalProgram extends AnimationTimer {
                             "-Dglass.platform=Headless",
                             "-Dprism.order=sw",
                             "-Dquantum.norenderjobs=true",
-                            "--enable-native-access=ALL-UNNAMED",
+                            "@src/main/jvm/own-javafx.options",
                             "-cp",
                             System.getProperty("java.class.path"),
                             MinimalProgram.class.getName())

@@ -12,7 +12,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -71,6 +73,7 @@ public enum ExternalProgram {
             builder.command().addAll(List.of(arguments));
             try {
                 Process process = builder.start();
+                CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES).execute(process::destroyForcibly);
                 process.getOutputStream().close();
                 String output = new String(process.getInputStream().readAllBytes(), UTF_8);
                 return process.onExit().join().exitValue() == 0

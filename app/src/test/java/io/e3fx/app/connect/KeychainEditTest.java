@@ -32,7 +32,8 @@ class KeychainEditTest {
     }
 
     private static ConnectForm throughSsh(String host) {
-        return new ConnectForm("localhost:2379", "ann", "", ANN.form().files(), "", "", Set.of(), '/', host, "", "", "");
+        return new ConnectForm(
+                "localhost:2379", "ann", "", ANN.form().files(), "", "", Set.of(), '/', host, "", "", "");
     }
 
     @Test

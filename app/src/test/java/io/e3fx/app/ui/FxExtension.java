@@ -2,6 +2,7 @@ package io.e3fx.app.ui;
 
 import com.sun.javafx.tk.Toolkit;
 import io.e3fx.testkit.VirtualScheduler;
+import java.lang.module.ModuleFinder;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -22,6 +23,7 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.robot.Robot;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -69,6 +71,9 @@ public final class FxExtension extends ApplicationExtension implements Execution
      */
     public static final boolean IS_HEADLESS = "Headless".equals(System.getProperty("glass.platform"));
 
+    /** Why JavaFX did not start. A JVM has only one attempt. */
+    private static volatile @Nullable Exception startFailure;
+
     private Runnable settle = FxExtension::flush;
 
     /** Runs all that is queued on the FX thread, including CSS and layout, and rethrows its uncaught exceptions. */
@@ -85,7 +90,7 @@ public final class FxExtension extends ApplicationExtension implements Execution
     }
 
     private static void pulse(int rounds, CompletableFuture<Boolean> done) {
-        Platform.runLater(() -> {
+        runLater(() -> {
             try {
                 rethrowUncaught();
                 Toolkit.getToolkit().firePulse();
@@ -99,6 +104,28 @@ public final class FxExtension extends ApplicationExtension implements Execution
                 done.complete(true);
             }
         });
+    }
+
+    private static Stage startJavaFx() throws TimeoutException {
+        requireNoStartFailure();
+        try {
+            return FxToolkit.registerPrimaryStage();
+        } catch (TimeoutException | RuntimeException e) {
+            startFailure = e;
+            throw e;
+        }
+    }
+
+    private static void runLater(Runnable action) {
+        requireNoStartFailure();
+        Platform.runLater(action);
+    }
+
+    /** After a failed start, {@link Platform#runLater} would block forever. */
+    private static void requireNoStartFailure() {
+        if (startFailure != null) {
+            throw new IllegalStateException("JavaFX did not start", startFailure);
+        }
     }
 
     private static <T> T await(Future<T> work) {
@@ -119,7 +146,7 @@ public final class FxExtension extends ApplicationExtension implements Execution
 
     /** Creates a mailbox that delivers its actions during the clock's {@code settle()}. */
     public static FxMailbox mailbox(VirtualScheduler clock) {
-        return new FxMailbox(clock, clock.track(Platform::runLater, FxExtension::flush)::execute);
+        return new FxMailbox(clock, clock.track(FxExtension::runLater, FxExtension::flush)::execute);
     }
 
     /** Makes this robot wait after each input until the clock's threads are idle. */
@@ -134,7 +161,7 @@ public final class FxExtension extends ApplicationExtension implements Execution
                 rethrowUncaught();
                 return action.call();
             });
-            Platform.runLater(task);
+            runLater(task);
             return await(task);
         }
         try {
@@ -151,7 +178,7 @@ public final class FxExtension extends ApplicationExtension implements Execution
     @Override
     public void beforeEach(ExtensionContext context) throws Exception {
         settle = FxExtension::flush;
-        Stage stage = FxToolkit.registerPrimaryStage();
+        Stage stage = startJavaFx();
         interact(() -> {
             stage.setX(0);
             stage.setY(0);
@@ -169,11 +196,14 @@ public final class FxExtension extends ApplicationExtension implements Execution
      */
     @Override
     public void afterEach(ExtensionContext context) throws Exception {
+        if (startFailure != null) {
+            return;
+        }
         if (!IS_HEADLESS) {
             super.afterEach(context);
             return;
         }
-        Platform.runLater(() -> {
+        runLater(() -> {
             List.copyOf(Window.getWindows()).forEach(Window::hide);
             robotContext().getKeyboardRobot().releaseNoWait();
             robotContext().getMouseRobot().releaseNoWait();
@@ -188,6 +218,12 @@ public final class FxExtension extends ApplicationExtension implements Execution
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        boolean usesJavaFxOfJdk = Platform.class.getModule().isNamed()
+                && ModuleFinder.ofSystem().find("javafx.graphics").isPresent();
+        if (usesJavaFxOfJdk) {
+            return ConditionEvaluationResult.disabled(
+                    "this JDK includes its own JavaFX: add the JVM options in test.moduleArgs of app/pom.xml");
+        }
         return FontsCondition.RESULT;
     }
 

@@ -33,8 +33,7 @@ class ClusterIdentityTest {
     @BeforeEach
     void start() throws IOException {
         member = new FakeMember(this::respond);
-        client = new V2Client(
-                List.of(member.endpoint()), Untimed.options().withCluster(identity));
+        client = new V2Client(List.of(member.endpoint()), Untimed.options().withCluster(identity));
     }
 
     @AfterEach
@@ -129,8 +128,8 @@ class ClusterIdentityTest {
     void sharesIdentityAmongClientsOfOneConnection() throws Exception {
         client.get("/a");
         clusterId = "bb";
-        try (V2Client other = new V2Client(
-                List.of(member.endpoint()), Untimed.options().withCluster(identity))) {
+        try (V2Client other =
+                new V2Client(List.of(member.endpoint()), Untimed.options().withCluster(identity))) {
             assertThatThrownBy(other::members).isInstanceOf(UnavailableException.class);
         }
     }

@@ -10,6 +10,7 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.os.LowPriority;
 import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
+import java.lang.module.ModuleFinder;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
@@ -155,6 +156,12 @@ public final class MakeCaches {
     }
 
     private boolean makeAppCache() throws IOException, InterruptedException {
+        boolean includesJavaFx = ModuleFinder.ofSystem().find("javafx.graphics").isPresent();
+        if (includesJavaFx && ownJavaFx().isPresent()) {
+            // The app then runs with --limit-modules (own-javafx.options), which disables AOT caches.
+            Console.ofProcess().out().println("Skipped the window cache, because this JDK includes its own JavaFX");
+            return true;
+        }
         String home = Files.createDirectory(scratch.resolve("home")).toString();
         // The app replays no profiles, so its training needs neither them nor the C2 compiler.
         return make(
@@ -190,12 +197,17 @@ public final class MakeCaches {
                 classPath(jars, program, OperatingSystem.current()),
                 "-De3fx.node.lib=" + runtime.nodeLib(),
                 "-De3fx.cache=" + System.getProperty("e3fx.cache", "")));
-        String javafx =
-                System.getProperty("e3fx.javafx", jars.resolveSibling("javafx").toString());
-        if (program.equals(APP) && !javafx.isEmpty() && Files.isDirectory(Path.of(javafx))) {
-            command.add("--module-path=" + javafx);
+        if (program.equals(APP)) {
+            ownJavaFx().ifPresent(javafx -> command.add("--module-path=" + javafx));
         }
         return command;
+    }
+
+    /** Returns the directory of our JavaFX jars; empty if they are linked into the runtime. */
+    private Optional<String> ownJavaFx() {
+        String javafx =
+                System.getProperty("e3fx.javafx", jars.resolveSibling("javafx").toString());
+        return !javafx.isEmpty() && Files.isDirectory(Path.of(javafx)) ? Optional.of(javafx) : Optional.empty();
     }
 
     /** Returns the files of a source build on which a program's cache depends. */

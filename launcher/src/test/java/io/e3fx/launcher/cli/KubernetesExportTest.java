@@ -95,7 +95,8 @@ class KubernetesExportTest {
 
     @Test
     void prefixMayBeOneObject() throws IOException {
-        export("--prefix=/registry/secrets/shop/aesgcm-3", "--encryption-config=" + CONFIG).assertStatus(0);
+        export("--prefix=/registry/secrets/shop/aesgcm-3", "--encryption-config=" + CONFIG)
+                .assertStatus(0);
         assertThat(exported()).containsOnlyKeys("Secret aesgcm-3");
     }
 

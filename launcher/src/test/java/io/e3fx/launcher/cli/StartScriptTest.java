@@ -389,6 +389,20 @@ class StartScriptTest {
         assertThat(run(portable).out().lines()).contains("--module-path=" + javafx, "-Xdock:name=e3fx");
     }
 
+    @ParameterizedTest
+    @CsvSource({"release, MODULES=\"java.base javafx.base\"", "lib/javafx.properties, javafx.version=25"})
+    void usesOwnJavaFxIfJdkIncludesAnother(String file, String line) throws Exception {
+        Path portable = portableOnMac();
+        Path javafx = Files.createDirectory(lib.resolve("javafx/mac-aarch64")).toRealPath();
+        Files.createDirectories(folder.resolve("jdk/lib"));
+        Files.writeString(folder.resolve("jdk", file), line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+
+        assertThat(run(portable).out())
+                .contains("/own-javafx.options\n", javafx + "/*:")
+                .doesNotContain("--module-path");
+        assertThat(run(portable, "ls").out()).contains("/command.options\n");
+    }
+
     @Test
     void portableScriptRunsCommandsButNotAppIfJavaFxIsMissing() throws Exception {
         Path portable = portableOnMac();

@@ -351,8 +351,7 @@ class V2ClientTest {
     @Test
     void timesOutOnUnresponsiveMember() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
-        ClientLimits limits =
-                ClientLimits.defaults().withTimeouts(Untimed.TIMEOUT, Duration.ofMillis(50));
+        ClientLimits limits = ClientLimits.defaults().withTimeouts(Untimed.TIMEOUT, Duration.ofMillis(50));
         try (FakeMember silent = new FakeMember((_, _) -> await(never));
                 V2Client client = new V2Client(List.of(silent.endpoint()), limits)) {
             assertThatThrownBy(() -> client.get("/foo"))
@@ -372,13 +371,8 @@ class V2ClientTest {
     @Test
     void timesOutOnStalledBody() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
-        ClientLimits limits = new ClientLimits(
-                Untimed.TIMEOUT,
-                Untimed.TIMEOUT,
-                Duration.ofMillis(50),
-                1 << 20,
-                1 << 20,
-                4000);
+        ClientLimits limits =
+                new ClientLimits(Untimed.TIMEOUT, Untimed.TIMEOUT, Duration.ofMillis(50), 1 << 20, 1 << 20, 4000);
         try (FakeMember stopping = new FakeMember((_, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);
                     FakeMember.chunk(out, "{\"action\":");

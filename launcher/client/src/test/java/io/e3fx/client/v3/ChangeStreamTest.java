@@ -68,7 +68,9 @@ class ChangeStreamTest {
     @BeforeEach
     void start() throws IOException {
         member = new FakeEtcd(new Watches(), new Version(), new EmptyStore());
-        client = new V3Client(List.of(member.endpoint()), Untimed.options().withEnvironment(new Environment(new Timers(), Optional.empty())));
+        client = new V3Client(
+                List.of(member.endpoint()),
+                Untimed.options().withEnvironment(new Environment(new Timers(), Optional.empty())));
     }
 
     @AfterEach

@@ -63,7 +63,8 @@ class ClusterCommandsTest {
 
     @Test
     void removalSucceedsIfMemberWasRemovedConcurrently() {
-        assertThat(ctl("", "member", "remove", "b")).isEqualTo(new CommandRun(0, "Removed member b from cluster\n", ""));
+        assertThat(ctl("", "member", "remove", "b"))
+                .isEqualTo(new CommandRun(0, "Removed member b from cluster\n", ""));
     }
 
     @Test
@@ -115,6 +116,7 @@ class ClusterCommandsTest {
         String[] all = new String[arguments.length + 1];
         all[0] = "ctl";
         System.arraycopy(arguments, 0, all, 1, arguments.length);
-        return CommandRun.untimed(input, Map.of("ETCDCTL_ENDPOINTS", member.endpoint().toString()), all);
+        return CommandRun.untimed(
+                input, Map.of("ETCDCTL_ENDPOINTS", member.endpoint().toString()), all);
     }
 }

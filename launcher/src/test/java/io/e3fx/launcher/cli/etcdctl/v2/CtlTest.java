@@ -122,7 +122,8 @@ class CtlTest {
     void missingKeyFailsWithStatus4() {
         respond(404, "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/missing\",\"index\":9}\n");
 
-        assertThat(ctl("get", "/missing")).isEqualTo(new CommandRun(4, "", "Error:  100: Key not found (/missing) [9]\n"));
+        assertThat(ctl("get", "/missing"))
+                .isEqualTo(new CommandRun(4, "", "Error:  100: Key not found (/missing) [9]\n"));
     }
 
     @ParameterizedTest
@@ -174,7 +175,8 @@ class CtlTest {
         assertThat(run("v\n", "ctl", "-C", member.endpoint().toString(), "set", "/k"))
                 .isEqualTo(new CommandRun(0, "v\n\n", ""));
         assertThat(member.requests().getLast().body()).isEqualTo("value=v%0A");
-        assertThat(ctl("set", "/k")).isEqualTo(new CommandRun(1, "", "Error:  value required\nTry: e3fx ctl set --help\n"));
+        assertThat(ctl("set", "/k"))
+                .isEqualTo(new CommandRun(1, "", "Error:  value required\nTry: e3fx ctl set --help\n"));
     }
 
     @Test
@@ -219,7 +221,8 @@ class CtlTest {
 
     @Test
     void unreachableClusterWithNoSyncFailsWithStatus4() {
-        run("", "ctl", "--no-sync", "-C", "http://" + unreachable(), "get", "/k").assertStatus(4);
+        run("", "ctl", "--no-sync", "-C", "http://" + unreachable(), "get", "/k")
+                .assertStatus(4);
     }
 
     @Test

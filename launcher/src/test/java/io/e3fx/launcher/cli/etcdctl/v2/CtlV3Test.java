@@ -164,7 +164,8 @@ class CtlV3Test {
                         .build());
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream pipe = new PrintStream(out, true, StandardCharsets.UTF_8);
-        int status = Main.run(new Console(InputStream.nullInputStream(), pipe, pipe), environment(), "ctl", "role", "get", "r");
+        int status = Main.run(
+                new Console(InputStream.nullInputStream(), pipe, pipe), environment(), "ctl", "role", "get", "r");
 
         String printed = out.toString(StandardCharsets.ISO_8859_1);
         assertThat(status).as(printed).isZero();
@@ -240,10 +241,10 @@ class CtlV3Test {
 
     @Test
     void acceptsFlagsBeforeOrAfterCommand() {
-        CommandRun before =
-                CommandRun.untimed("", Map.of("ETCDCTL_API", "3"), "ctl", "--endpoints=" + member.endpoint(), "put", "a", "b");
-        CommandRun behind =
-                CommandRun.untimed("", Map.of("ETCDCTL_API", "3"), "ctl", "put", "a", "b", "--endpoints", member.endpoint());
+        CommandRun before = CommandRun.untimed(
+                "", Map.of("ETCDCTL_API", "3"), "ctl", "--endpoints=" + member.endpoint(), "put", "a", "b");
+        CommandRun behind = CommandRun.untimed(
+                "", Map.of("ETCDCTL_API", "3"), "ctl", "put", "a", "b", "--endpoints", member.endpoint());
 
         assertThat(before).isEqualTo(new CommandRun(0, "OK\n", "")).isEqualTo(behind);
     }
@@ -382,10 +383,12 @@ class CtlV3Test {
         Map<String, String> variables = new HashMap<>(environment());
         Map.of(on, "PUT\n\\x61\n\\x62\n", off, "PUT\na\nb\n").forEach((spelling, printed) -> {
             variables.put("ETCDCTL_HEX", spelling);
-            assertThat(CommandRun.untimed("", variables, "ctl", "watch", "a").out()).isEqualTo(printed);
+            assertThat(CommandRun.untimed("", variables, "ctl", "watch", "a").out())
+                    .isEqualTo(printed);
             assertThat(ctl("watch", "a", "--debug=" + off, "--hex=" + spelling).out())
                     .isEqualTo(printed);
-            CommandRun.untimed("", Map.of(), "du", "--json=" + spelling, "--insecure-transport=" + spelling, "--help").assertStatus(0);
+            CommandRun.untimed("", Map.of(), "du", "--json=" + spelling, "--insecure-transport=" + spelling, "--help")
+                    .assertStatus(0);
         });
     }
 
@@ -413,7 +416,8 @@ class CtlV3Test {
         PrintStream closed = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
         closed.close();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        Console console = new Console(InputStream.nullInputStream(), closed, new PrintStream(err, true, StandardCharsets.UTF_8));
+        Console console =
+                new Console(InputStream.nullInputStream(), closed, new PrintStream(err, true, StandardCharsets.UTF_8));
         return new CommandRun(Main.run(console, environment(), arguments), "", err.toString(StandardCharsets.UTF_8));
     }
 

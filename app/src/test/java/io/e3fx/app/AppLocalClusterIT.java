@@ -244,8 +244,7 @@ class AppLocalClusterIT {
         driver.open("overview");
         driver.await("maintenance", () -> driver.isUsable("#maintenance-SNAPSHOT"));
         driver.click("#maintenance-SNAPSHOT");
-        driver.enter("#maintenance-typed", folder.resolve("both.db").toString());
-        driver.click("#maintenance-withV2");
+        driver.enter("#maintenance-typed", folder.resolve("both.e3fx").toString());
         driver.click("#dialog-action");
         driver.await("saved", START, () -> driver.showsPartly("Saved with v2 and v3 keys"));
         assertThat(folder.resolve("both.e3fx"))

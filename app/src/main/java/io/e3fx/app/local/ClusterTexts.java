@@ -9,6 +9,7 @@ import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.os.ExitCause;
 import java.util.ArrayList;
@@ -24,6 +25,16 @@ public record ClusterTexts(Texts texts) {
     public String message(ClusterException failure) {
         ShownErrors.logCause(failure);
         return failure.rejection().map(this::message).orElseGet(() -> String.valueOf(failure.getMessage()));
+    }
+
+    /** Says where other computers reach the cluster; empty if they cannot. */
+    Optional<String> exposure(ClusterSettings settings) {
+        return settings.exposedAddress()
+                .map(address -> texts.join(
+                        address.isWildcard()
+                                ? texts.get("local.fact.shared")
+                                : texts.get("local.fact.exposed", address.toString()),
+                        settings.security().isOpen() ? texts.get("local.fact.insecure") : ""));
     }
 
     /** Describes an operation that a defect has ended. */

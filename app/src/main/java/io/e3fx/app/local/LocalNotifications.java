@@ -32,6 +32,11 @@ public final class LocalNotifications {
             }
         };
         return Subscription.combine(
+                local.pendingProperty().subscribe((before, _) -> {
+                    if (before == LocalViewModel.Pending.START && local.isShared()) {
+                        new SharedAddress(local, host, texts).announce();
+                    }
+                }),
                 local.failureProperty()
                         .subscribe(failure -> warn.accept(failure.stream().toList())),
                 local.observe(LocalViewModel::warnings)

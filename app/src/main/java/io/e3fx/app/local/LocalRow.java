@@ -9,7 +9,6 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.ClusterSummary;
-import io.e3fx.launcher.cluster.spec.ListenAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +38,8 @@ public final class LocalRow extends VBox implements AutoCloseable {
 
         void showTerminalCommands(LocalViewModel cluster);
 
+        void showSharedAddress(LocalViewModel cluster);
+
         void configure(LocalViewModel cluster);
 
         /** Offers free ports, and restarts the cluster on them. */
@@ -65,6 +66,7 @@ public final class LocalRow extends VBox implements AutoCloseable {
     private final Button open;
     private final Button stop;
     private final Button move;
+    private final Button sharedAddress;
     private final MenuItem terminal;
     private final MenuItem startAll;
     private final MenuItem settings;
@@ -101,10 +103,11 @@ public final class LocalRow extends VBox implements AutoCloseable {
         cancel = button("cancel", "local.cancel", model::stop, Styles.FLAT);
         closeButton = button("close", "local.forget", model::dismissFailure, Styles.FLAT);
         move = button("move", "local.move", () -> actions.move(model), Styles.SMALL);
+        sharedAddress = button("address", "menu.sharedAddress", () -> actions.showSharedAddress(model), Styles.SMALL);
         List.of(cancel, stop).forEach(Nodes::ignoreDoubleClicks);
         row.setButtons(List.of(start, open), List.of(stop, cancel, closeButton));
 
-        terminal = item("terminal", "terminal.open", actions::showTerminalCommands);
+        terminal = item("terminal", "menu.terminal", actions::showTerminalCommands);
         startAll = item("start-all", "local.startAll", actions::start);
         settings = item("settings", "localClusters.settings", actions::configure);
         reset = item("reset", "localClusters.reset", actions::reset);
@@ -125,7 +128,7 @@ public final class LocalRow extends VBox implements AutoCloseable {
         Tooltip.install(invitation, data);
         state.setTooltip(data);
         exposure.setGraphic(Icon.WARNING.view());
-        getChildren().addAll(invitation, row, exposure, banner);
+        getChildren().addAll(invitation, row, Nodes.row("connect-row", exposure, sharedAddress), banner);
         subscriptions.onChange(
                 this::show, isOnlyCluster, model.stateProperty(), model.pendingProperty(), model.failureProperty());
     }
@@ -233,9 +236,10 @@ public final class LocalRow extends VBox implements AutoCloseable {
         LocalState now = model.state();
         String endpoints = join(now.connectionEndpoints());
         row.setAddress(ClusterRow.firstAddress(endpoints), endpoints);
-        Optional<ListenAddress> exposed = now.settings().exposedAddress();
-        exposed.ifPresent(address -> exposure.setText(texts.get("local.fact.exposed", address.toString())));
-        Nodes.show(exposure, exposed.isPresent());
+        Optional<String> exposed = new ClusterTexts(texts).exposure(now.settings());
+        exposure.setText(exposed.orElse(""));
+        sharedAddress.setDisable(!model.isShared());
+        Nodes.show(exposure.getParent(), exposed.isPresent());
     }
 
     /** If the focused button becomes unusable, focuses Start, Open or the row itself, but never Cancel or Stop. */

@@ -15,6 +15,7 @@ import io.e3fx.launcher.cluster.ClusterMove;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.ClusterSummary;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.SharedAccess;
 import io.e3fx.launcher.cluster.logs.LogTail;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
@@ -22,6 +23,7 @@ import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import java.net.URI;
@@ -276,8 +278,12 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
 
     /** Stores the settings of the stopped cluster. {@code done} receives the error, if any. */
     public void configure(
-            Optional<MemberMemory> memory, List<String> flags, int firstPort, Consumer<Optional<String>> done) {
-        poll.change(() -> new KnownCluster(folder()).configure(memory, flags, firstPort), problem -> {
+            Optional<MemberMemory> memory,
+            List<String> flags,
+            int firstPort,
+            ClusterSpec access,
+            Consumer<Optional<String>> done) {
+        poll.change(() -> new KnownCluster(folder()).configure(memory, flags, firstPort, access), problem -> {
             if (problem.isEmpty()) {
                 failure.set(Optional.empty());
             }
@@ -297,12 +303,26 @@ public final class LocalViewModel implements MemberActions, AutoCloseable {
     }
 
     /** Passes on the endpoints that no other program holds. */
-    void findOwnEndpoints(Consumer<List<Endpoint>> then) {
+    public void findOwnEndpoints(Consumer<List<Endpoint>> then) {
         if (state().isRunning()) {
             then.accept(state().connectionEndpoints());
         } else {
             background.run(new KnownCluster(folder())::endpoints, then);
         }
+    }
+
+    /** Whether containers and other computers can connect now. */
+    public boolean isShared() {
+        boolean isReady = pending.get() == Pending.NONE && state().acceptsClients();
+        return isReady && state().settings().exposedAddress().isPresent();
+    }
+
+    /** Passes on what other computers need in order to connect, unless the members listen only on loopback. */
+    void readSharedAccess(Consumer<SharedAccess> then) {
+        poll.change(
+                () -> SharedAccess.read(new KnownCluster(folder()))
+                        .ifPresent(shared -> background.mailbox().post(() -> then.accept(shared))),
+                problem -> problem.ifPresent(_ -> failure.set(problem)));
     }
 
     /** Whether another program has kept a member from one of its ports. */

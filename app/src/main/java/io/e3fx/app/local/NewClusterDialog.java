@@ -12,6 +12,7 @@ import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cluster.ExtraFlags;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
 import io.e3fx.launcher.cluster.spec.Security;
@@ -58,6 +59,8 @@ public final class NewClusterDialog extends RequestDialog {
     private final PortField port;
     private final CheckBox tls;
     private final CheckBox auth;
+    private final ShareField share;
+    private boolean wasAuthSelected;
     private final FlagsField flags;
     private List<String> validFlags = List.of();
     private ClusterSpec restorable = ClusterSpec.ANY;
@@ -102,6 +105,8 @@ public final class NewClusterDialog extends RequestDialog {
         tls = ids.id("tls", new CheckBox(texts.get("newCluster.tls")));
         auth = ids.id("auth", new CheckBox(texts.get("newCluster.auth")));
         List.of(tls, auth).forEach(option -> option.setWrapText(true));
+        share = new ShareField(ClusterSettings.NONE, texts);
+        share.selectedProperty().subscribe((_, isShared) -> requireAuth(isShared));
         Label access = Nodes.shownWhen(
                 Nodes.paragraph("", "dialog-sentence"), tls.selectedProperty().or(auth.selectedProperty()));
         name.setId("new-cluster-name");
@@ -126,6 +131,7 @@ public final class NewClusterDialog extends RequestDialog {
                 pair(nameField, Nodes.column("field", field(texts.get("newCluster.members"), sizes), note)),
                 pair(memory, flags),
                 pair(port, Nodes.column("field", tls, auth)),
+                share,
                 access,
                 backup,
                 seed);
@@ -139,6 +145,14 @@ public final class NewClusterDialog extends RequestDialog {
         if (backup.needsReading()) {
             backup.read(() -> {});
         }
+    }
+
+    private void requireAuth(boolean isRequired) {
+        if (isRequired) {
+            wasAuthSelected = auth.isSelected();
+        }
+        auth.setSelected(isRequired || wasAuthSelected);
+        auth.setDisable(isRequired);
     }
 
     private static String envCommand(String cluster) {
@@ -203,7 +217,7 @@ public final class NewClusterDialog extends RequestDialog {
             check(spec::checkSnapshot, backup.error(), () -> restorable = spec);
         } else {
             ClusterSpec flagged = typed.isEmpty() ? spec : spec.withMemberFlags(Optional.of(typed));
-            ClusterRequest request = seed.addTo(new Request(flagged, backup.take()));
+            ClusterRequest request = seed.addTo(new Request(share.applyTo(flagged), backup.take()));
             close();
             start.accept(cluster, request);
         }

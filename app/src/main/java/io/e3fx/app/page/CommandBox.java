@@ -12,14 +12,14 @@ import javafx.scene.input.Clipboard;
 import javafx.scene.input.DataFormat;
 import javafx.scene.layout.HBox;
 
-/** A shell command with a button that copies it. */
-final class CommandBox extends HBox {
+/** A shell command or an address, with a button that copies it. */
+public final class CommandBox extends HBox {
 
     private final Texts texts;
     private final Label code = Nodes.grow(Nodes.paragraph("", "command-text"));
     private final Button copy;
 
-    CommandBox(String line, Texts texts) {
+    public CommandBox(String line, Texts texts) {
         this.texts = texts;
         getStyleClass().add("command");
         setAlignment(Pos.CENTER_LEFT);

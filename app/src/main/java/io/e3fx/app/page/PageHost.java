@@ -46,6 +46,9 @@ public interface PageHost {
     /** Opens the connection settings of the selected tab, and applies them in that tab. A local cluster has none. */
     void editConnection();
 
+    /** Starts the local cluster of the selected tab. */
+    void startLocalCluster();
+
     /** All clusters that are open, in the order of their tabs. */
     List<ShownCluster> clusters();
 

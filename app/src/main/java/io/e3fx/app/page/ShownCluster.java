@@ -32,6 +32,11 @@ public interface ShownCluster {
         return Optional.empty();
     }
 
+    /** Whether this is a local cluster that only auth protects from other computers. */
+    default boolean admitsOtherMachines() {
+        return false;
+    }
+
     /** Returns the object that reads and writes the cluster's keys. It records each write for undo. */
     KeyAccess access();
 

@@ -141,6 +141,11 @@ public final class ToolPanes extends BorderPane {
         next.orElse(this).overviewHolder.getChildren().setAll(overview);
     }
 
+    /** Whether the other keyspace's page is showing this overview. */
+    public boolean isOverviewLent() {
+        return borrower.isPresent();
+    }
+
     /** Offers a section of the Cluster page, in the tabs and the palette, only while the condition holds. */
     public void offerSectionWhen(String id, ObservableValue<Boolean> condition) {
         PaletteAction action = Objects.requireNonNull(paletteActions.get(id));

@@ -58,6 +58,11 @@ public record KeyCounts(Map<ApiVersion, Optional<KeyCount>> served) {
         return serves(ApiVersion.V2);
     }
 
+    /** Whether all keys that were counted are v2 keys, and there are some. */
+    public boolean hasOnlyV2Keys() {
+        return nonEmpty(ApiVersion.V2).isPresent() && nonEmpty(ApiVersion.V3).isEmpty();
+    }
+
     KeyCounts without(ApiVersion api) {
         Map<ApiVersion, Optional<KeyCount>> next = new HashMap<>(served);
         next.remove(api);

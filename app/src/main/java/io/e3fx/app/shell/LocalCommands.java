@@ -12,6 +12,8 @@ import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.MemoryField;
 import io.e3fx.app.local.NewClusterDialog;
 import io.e3fx.app.local.PortField;
+import io.e3fx.app.local.ShareField;
+import io.e3fx.app.local.SharedAddress;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.TerminalDialog;
@@ -22,6 +24,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.ClusterMove;
 import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.recovery.Backup;
 import java.nio.file.Path;
 import java.util.List;
@@ -135,6 +138,11 @@ final class LocalCommands implements LocalRow.Actions {
                                         texts))));
     }
 
+    @Override
+    public void showSharedAddress(LocalViewModel cluster) {
+        new SharedAddress(cluster, host, texts).show();
+    }
+
     /** Returns an action for each cluster, which opens it as its button on the welcome page does. */
     List<PaletteAction> paletteActions() {
         return clusters.listedProperty().get().stream()
@@ -194,17 +202,20 @@ final class LocalCommands implements LocalRow.Actions {
         PortField port = new PortField(OptionalInt.of(current), texts);
         MemoryField memory = new MemoryField(cluster.state().settings().memory(), texts);
         FlagsField flags = new FlagsField(cluster.state().settings().memberFlags(), texts);
+        ShareField share = new ShareField(cluster.state().settings(), texts);
         new Form(host.window(), Icon.CLUSTER, texts, "clusterSettings", cluster.name())
                 .add(memory)
                 .add(flags)
                 .add(port)
                 .paragraph(moveHint(cluster))
+                .add(share)
                 .require(port.input(), () -> port.value(members).isPresent(), port.error(members))
                 .focusing(memory.input())
                 .submit(done -> {
                     int firstPort = port.value(members).orElseThrow();
                     try {
-                        cluster.configure(memory.value(), flags.value(), firstPort, done);
+                        cluster.configure(
+                                memory.value(), flags.value(), firstPort, share.applyTo(ClusterSpec.ANY), done);
                     } catch (IllegalArgumentException _) {
                         done.accept(Optional.of(texts.get("clusterMemory.invalid")));
                     }

@@ -14,6 +14,7 @@ import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.launcher.cluster.ClusterSummary;
 import java.time.Duration;
@@ -159,6 +160,10 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
             pagesOf(cluster).forEach(pages -> cover(pages, window.startView(cluster)));
             focusStart(cluster);
         } else if (before == LocalViewModel.Pending.START && isReady(cluster)) {
+            window.tabs()
+                    .mainOf(cluster)
+                    .filter(pages -> hasReplacedPassword(cluster, pages))
+                    .ifPresent(pages -> renew(cluster, pages));
             prepare(cluster);
             pagesOf(cluster).forEach(pages -> connect(cluster, pages));
         } else {
@@ -194,6 +199,18 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         return isGuest
                 && isMain
                 && cluster.state().connection().filter(LocalLogin::usesFile).isPresent();
+    }
+
+    /** A start that sets up auth generates a password if root's was not stored. */
+    private static boolean hasReplacedPassword(LocalViewModel cluster, ClusterPages pages) {
+        Optional<Credentials> stored =
+                cluster.state().connection().filter(LocalLogin::usesFile).flatMap(ConnectionSettings::credentials);
+        Optional<Credentials> used = pages.access().credentials();
+        if (stored.isEmpty() || used.isEmpty()) {
+            return false;
+        }
+        return used.get().user().equals(stored.get().user())
+                && !used.get().password().equals(stored.get().password());
     }
 
     /** The main tab uses the stored login. A tab that was opened as another user keeps that user. */

@@ -277,11 +277,13 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     private OpenSnapshotDialog snapshotDialog(long revision, char separator, Consumer<ShownCluster> opened) {
-        return new OpenSnapshotDialog(stage, revision, separator, context.background(), context.texts(), snapshot -> {
-            ClusterPages pages = new ClusterPages(snapshot, settingsStore, context, this);
-            tabs.openSnapshot(snapshot.summary(), pages);
-            opened.accept(pages.shown().cluster());
-        });
+        Consumer<Path> startCopy = file -> startLocalCopy(file, Backup.NEWEST);
+        return new OpenSnapshotDialog(
+                stage, revision, separator, context.background(), context.texts(), startCopy, snapshot -> {
+                    ClusterPages pages = new ClusterPages(snapshot, settingsStore, context, this);
+                    tabs.openSnapshot(snapshot.summary(), pages);
+                    opened.accept(pages.shown().cluster());
+                });
     }
 
     @Override

@@ -223,6 +223,7 @@ final class MenuModel {
                         AppCommand.STOP_LOCAL,
                         AppCommand.RESET_LOCAL,
                         AppCommand.KEEP_RUNNING),
+                items(AppCommand.COPY_ENDPOINTS, AppCommand.TERMINAL, AppCommand.SHARED_ADDRESS),
                 items(Place.CLUSTER),
                 items(AppCommand.RECONNECT, AppCommand.ALLOW_CHANGES, AppCommand.PROTECT_KEYS, AppCommand.PRODUCTION));
     }

@@ -276,6 +276,9 @@ class LocalRowTest implements LocalRow.Actions {
     public void showTerminalCommands(LocalViewModel cluster) {}
 
     @Override
+    public void showSharedAddress(LocalViewModel cluster) {}
+
+    @Override
     public void configure(LocalViewModel cluster) {}
 
     @Override

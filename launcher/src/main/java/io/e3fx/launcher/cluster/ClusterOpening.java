@@ -139,21 +139,7 @@ record ClusterOpening(
         }
         if (stored.isPresent() && (hasData(folder, stored.get()) || Files.exists(files.initialSnapshot()))) {
             requireCompatible(stored.get(), spec);
-            ClusterRecord cluster = stored.get().with(stored.get().settings().changedBy(spec));
-            requireListenChangeable(files, stored.get(), cluster);
-            Security before = stored.get().settings().security();
-            if (spec.security().auth() && !before.auth()) {
-                new AuthRecord(folder).keepDefaultApi(before);
-            }
-            boolean changesListen =
-                    !cluster.settings().listen().equals(stored.get().settings().listen());
-            if (spec.security().auth() && (!before.auth() || changesListen)) {
-                // Without the marker, starting members reject clients until auth is enabled.
-                Files.deleteIfExists(secrets(folder, cluster).authMarker());
-            }
-            if (!cluster.equals(stored.get())) {
-                files.save(cluster);
-            }
+            ClusterRecord cluster = changeSettings(files, stored.get(), spec);
             return reopen(files, lock, cluster, cluster.ports().keySet());
         }
         ClusterRecord wanted = spec.initialRecord(stored);
@@ -181,6 +167,27 @@ record ClusterOpening(
             files.save(cluster);
             return new ClusterOpening(files, lock, cluster, plan.shifts(), Map.of());
         }
+    }
+
+    /** Stores the requested settings of an existing cluster, which the caller owns, and returns its new record. */
+    static ClusterRecord changeSettings(ClusterFiles files, ClusterRecord stored, ClusterSpec spec)
+            throws IOException, ClusterException {
+        ClusterRecord cluster = stored.with(stored.settings().changedBy(spec));
+        requireListenChangeable(files, stored, cluster);
+        Security before = stored.settings().security();
+        if (spec.security().auth() && !before.auth()) {
+            new AuthRecord(files.folder()).keepDefaultApi(before);
+        }
+        boolean changesListen =
+                !cluster.settings().listen().equals(stored.settings().listen());
+        if (spec.security().auth() && (!before.auth() || changesListen)) {
+            // Without the marker, starting members reject clients until auth is enabled.
+            Files.deleteIfExists(secrets(files.folder(), cluster).authMarker());
+        }
+        if (!cluster.equals(stored)) {
+            files.save(cluster);
+        }
+        return cluster;
     }
 
     private static ClusterOpening reopen(

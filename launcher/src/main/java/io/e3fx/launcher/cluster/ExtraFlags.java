@@ -3,6 +3,7 @@ package io.e3fx.launcher.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,6 +136,11 @@ public final class ExtraFlags {
     }
 
     private static void requireAllowed(String flag) throws ClusterException {
+        // A flag that was pasted from etcd's command line may have its value after a space.
+        String firstWord = name(flag).split("\\s", 2)[0];
+        if (firstWord.matches("(listen|advertise)-client-urls")) {
+            throw new ClusterException(ClusterRejection.of(ClusterRejection.Reason.LISTEN_FLAG, firstWord));
+        }
         if (!SYNTAX.matcher(flag).matches()) {
             throw new ClusterException(
                     "'" + flag + "' is not a member flag: write --NAME=VALUE, such as --max-txn-ops=16");

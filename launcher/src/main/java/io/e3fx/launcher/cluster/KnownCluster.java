@@ -9,6 +9,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Folders;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.files.ClustersLock;
 import io.e3fx.launcher.cluster.files.ProcessTable;
 import io.e3fx.launcher.cluster.logs.NodeLog;
@@ -39,6 +40,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -341,26 +343,35 @@ public final class KnownCluster {
     }
 
     /**
-     * Stores the members' heap size, flags and ports for the next start of a stopped cluster.
+     * Stores the members' heap size, flags, ports and client address for the next start of a stopped cluster.
      *
      * @param memory empty for the default
      * @param firstPort the first member's current client port, which it then keeps, or the port of a {@link ClusterMove}
+     * @param access the requested {@code --listen} and {@code --auth}; without an address, both stay as they are
      * @throws ClusterException if the cluster does not exist, is running, a flag is invalid, or its file cannot be written
      */
-    public void configure(Optional<MemberMemory> memory, List<String> flags, int firstPort)
+    public void configure(Optional<MemberMemory> memory, List<String> flags, int firstPort, ClusterSpec access)
             throws ClusterException, InterruptedException {
         var _ = ExtraFlags.check(flags);
         try (FileChannel _ = OwnerLock.acquire(files)) {
             ClusterOpening.requireStopped(files, name());
             ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
-            ClusterRecord changed = record.with(record.settings()
-                    .withMemory(memory)
-                    .changedBy(ClusterSpec.ANY.withMemberFlags(Optional.of(flags))));
+            // The new address is stored last, so that a rejected port neither exposes the cluster nor resets its auth.
+            ClusterSpec interim = access.listen().isPresent() ? ClusterSpec.ANY.unshared() : ClusterSpec.ANY;
+            ClusterRecord changed = record.with(
+                    record.settings().withMemory(memory).changedBy(interim.withMemberFlags(Optional.of(flags))));
             ClusterRecord.Entry first = changed.members().getFirst();
             if (first.ports().clientPort() == firstPort) {
                 files.save(changed.with(first.preferringCurrentPort()));
             } else {
                 ClusterMove.save(files, changed, firstPort);
+            }
+            if (access.listen().isPresent()) {
+                // A member of a crashed, detached cluster could be started alone, which would skip the setup of auth.
+                files.clearDetached();
+                ClusterRecord saved =
+                        ClusterOpening.changeSettings(files, files.record().orElseThrow(), access);
+                new ClusterSecrets(ClusterLayout.of(folder, saved).access()).prepare(Instant.now());
             }
         } catch (IOException e) {
             throw ClusterOpening.unusable(folder, e);

@@ -14,8 +14,10 @@ import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Poll;
+import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.auth.Accounts;
@@ -90,6 +92,14 @@ public final class AccountsTool implements Tool {
     }
 
     private void showForm(Action action, AccountSelection selection) {
+        if (action == Action.DISABLE && page.cluster().admitsOtherMachines()) {
+            Dialogs.show(
+                    page.host().window(),
+                    Icon.USERS,
+                    page.text("accounts.DISABLE.shared.title"),
+                    RequestDialog.message(page.text("accounts.DISABLE.shared")));
+            return;
+        }
         Form form = page.form(
                 action.isRemoval() ? Icon.DELETE : Icon.USERS, "accounts." + action, action.targetName(selection));
         if (action != Action.SIGN_IN) {

@@ -75,7 +75,13 @@ public final class OverviewTool implements Tool {
         Optional<MaintenanceTool> maintenanceTool = page.session()
                 .maintenance()
                 .map(operations -> new MaintenanceTool(
-                        page, members, operations, commands, () -> panes.open(ID), health::compared));
+                        page,
+                        members,
+                        operations,
+                        commands,
+                        panes::isOverviewLent,
+                        () -> panes.open(ID),
+                        health::compared));
         Optional<MaintenanceView> maintenance = maintenanceTool.map(MaintenanceTool::view);
         MembersView table = new MembersView(
                 page,

@@ -16,6 +16,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.SavePrompt;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.Retries;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
@@ -28,6 +29,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.scene.control.Button;
@@ -54,6 +56,7 @@ public final class MaintenanceTool {
     private final Page page;
     private final MembersViewModel members;
     private final Controls ui;
+    private final BooleanSupplier showsV2;
     private final Runnable showProgress;
     private final Consumer<Finding.Compared> compared;
     private final MaintenanceViewModel model;
@@ -62,6 +65,7 @@ public final class MaintenanceTool {
     /**
      * Creates the tool.
      *
+     * @param showsV2 whether the tab shows the v2 keys, whose page borrows this tool
      * @param showProgress opens the page that holds the {@link #view}
      * @param compared receives the result of a consistency check
      */
@@ -70,11 +74,13 @@ public final class MaintenanceTool {
             MembersViewModel members,
             ClusterMaintenance maintenance,
             CommandTable commands,
+            BooleanSupplier showsV2,
             Runnable showProgress,
             Consumer<Finding.Compared> compared) {
         this.compared = compared;
         this.page = page;
         this.members = members;
+        this.showsV2 = showsV2;
         this.showProgress = showProgress;
         ui = page.controls("maintenance");
         PageContext context = page.context();
@@ -250,6 +256,8 @@ public final class MaintenanceTool {
             withV2.selectedProperty()
                     .subscribe((_, isSelected) ->
                             path.setText(path.getText().replaceFirst("\\.(db|e3fx)$", isSelected ? ".e3fx" : ".db")));
+            withV2.setSelected(
+                    showsV2.getAsBoolean() || page.counts().getValue().hasOnlyV2Keys());
         } else if (page.counts().getValue().snapshotOmitsKeys()) {
             form.paragraph(ui.text("SNAPSHOT.omits"));
         }
@@ -261,10 +269,17 @@ public final class MaintenanceTool {
                     if (withV2.isSelected()) {
                         start(() -> model.saveBothKeyspaces(local.orElseThrow(), target));
                     } else {
-                        start(() -> model.snapshot(target));
+                        start(() -> model.snapshot(target, omitsV2Keys()));
                     }
                 },
                 problem -> done.accept(Optional.of(problem))));
+    }
+
+    /** A local cluster is asked, because it also reports hidden keys. */
+    private Retries.Call<Boolean> omitsV2Keys() {
+        Optional<KnownCluster> local = page.cluster().localCluster();
+        boolean servesV2 = page.counts().getValue().snapshotOmitsKeys();
+        return () -> local.isPresent() ? OmittedKeys.mayHaveV2Keys(local.get()) : servesV2;
     }
 
     /** Returns a name that is valid on every file system, and needs no quotes in a shell. */

@@ -11,6 +11,7 @@ import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.SavePrompt;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Retries;
 import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.MaintenanceMembers;
 import io.e3fx.client.members.ObservedCluster;
@@ -241,20 +242,21 @@ final class MaintenanceViewModel {
                 () -> done.isEmpty() ? "" : sizes(done.getFirst()));
     }
 
-    /** Saves the database in a file. */
-    void snapshot(SaveTarget file) {
+    /** Saves the database in a file. {@code omitsV2Keys} is called in the background, for the result. */
+    void snapshot(SaveTarget file, Retries.Call<Boolean> omitsV2Keys) {
         ObservedCluster members = cluster.get();
-        AtomicReference<String> renamed = new AtomicReference<>("");
+        AtomicReference<String> remarks = new AtomicReference<>("");
         start(
                 Action.SNAPSHOT,
                 monitor -> {
                     Outcome result = maintenance.snapshot(members, file, monitor);
                     if (result instanceof Outcome.Saved saved) {
-                        renamed.set(SavePrompt.renamed(file, saved.file(), texts));
+                        String omitted = omitsV2Keys.call() ? texts.get("maintenance.SNAPSHOT.omitted") : "";
+                        remarks.set(texts.join(omitted, SavePrompt.renamed(file, saved.file(), texts)));
                     }
                     return result;
                 },
-                renamed::get);
+                remarks::get);
     }
 
     /** Writes the file of {@code e3fx save}. */

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -39,6 +40,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /** The table of members, followed by the selected member's details and the failures of local members. */
@@ -66,6 +68,8 @@ public final class MembersView extends VBox {
 
     private final Tooltip addDenial = new Tooltip();
     private final Button stopAll;
+    private final Button startAll;
+    private final StackPane stopOrStart;
 
     /**
      * The buttons stand beside the table's rows. Inside its cells, which each change refills, they would lose the focus
@@ -101,6 +105,10 @@ public final class MembersView extends VBox {
         addDenial.setShowDelay(javafx.util.Duration.ZERO);
         stopAll = ui.button("stopAll", runner::stopAll);
         stopAll.setId("stop-all");
+        startAll = ui.button("startAll", page.host()::startLocalCluster);
+        startAll.setId("start-all");
+        List.of(stopAll, startAll).forEach(Nodes::ignoreDoubleClicks);
+        stopOrStart = Nodes.unshrinkable(new StackPane(stopAll, startAll));
         table = ui.<Cells>table("table", "title")
                 .keyColumn("name", 75, Cells::name)
                 .column("role", 120, Cells::role, MembersView::decorateRole)
@@ -131,7 +139,7 @@ public final class MembersView extends VBox {
 
     /** Creates the row of buttons that act on the whole cluster. Call this once. */
     public Node actions() {
-        return Nodes.row("overview-actions", membership.addButton(), Nodes.unshrinkable(addHolder), stopAll);
+        return Nodes.row("overview-actions", membership.addButton(), Nodes.unshrinkable(addHolder), stopOrStart);
     }
 
     private Node createDetails() {
@@ -251,13 +259,13 @@ public final class MembersView extends VBox {
         }
         showRowControls(cards, now);
         highlightButtons();
-        List.of(addHolder, stopAll).forEach(node -> Nodes.show(node, model.isLocal()));
+        List.of(addHolder, stopOrStart).forEach(node -> Nodes.show(node, model.isLocal()));
         if (!model.canAdd() && add.equals(getScene().getFocusOwner())) {
             // JavaFX would focus the next button, which stops the cluster.
             table.requestFocus();
         }
         add.setDisable(!model.canAdd());
-        stopAll.setDisable(model.actions().isStopped());
+        showStopOrStart();
         addDenial.setText(model.rejection(MembershipChange.ADD, "")
                 .filter(_ -> !model.actions().isBusy())
                 .map(rejection -> MemberMenu.reason(rejection, ui.texts()))
@@ -265,6 +273,17 @@ public final class MembersView extends VBox {
         addHolder.setTooltip(addDenial.getText().isEmpty() ? null : addDenial);
         add.setAccessibleHelp(addDenial.getText());
         add.setText(ui.text(model.actions().isBusy() ? "busy" : "add"));
+    }
+
+    private void showStopOrStart() {
+        boolean hadFocus = Nodes.isFocusOwner(stopAll);
+        boolean isStopped = model.actions().isStopped();
+        boolean canStart = isStopped && !model.actions().downtime().equals(Optional.of(Downtime.DELETED));
+        startAll.setVisible(canStart);
+        if (hadFocus && canStart) {
+            startAll.requestFocus();
+        }
+        stopAll.setVisible(!isStopped);
     }
 
     private void showRowControls(List<MembersViewModel.Card> cards, Instant now) {

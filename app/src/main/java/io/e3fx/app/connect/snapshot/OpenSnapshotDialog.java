@@ -2,14 +2,20 @@ package io.e3fx.app.connect.snapshot;
 
 import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.recovery.Backup;
+import io.e3fx.snapshot.SnapshotException;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.stage.Window;
 
 /** Prompts for a snapshot and opens it with a progress bar. Closing the dialog cancels the operation. */
@@ -20,6 +26,8 @@ public final class OpenSnapshotDialog extends RequestDialog {
     private final Background background;
     private final Texts texts;
     private final Consumer<SnapshotSession> show;
+    private final Consumer<Path> startCopy;
+    private final Label copyOffer;
     private final PathField path;
     private final BackupTask opening;
 
@@ -28,6 +36,7 @@ public final class OpenSnapshotDialog extends RequestDialog {
      *
      * @param revision where the recovery of a data directory stops, or {@link Backup#NEWEST}
      * @param separator the character between the segments of a key
+     * @param startCopy offers a new local cluster from a file that cannot be browsed
      * @param show receives the session, and is responsible for closing it
      */
     public OpenSnapshotDialog(
@@ -36,6 +45,7 @@ public final class OpenSnapshotDialog extends RequestDialog {
             char separator,
             Background background,
             Texts texts,
+            Consumer<Path> startCopy,
             Consumer<SnapshotSession> show) {
         super(owner, Icon.DIRECTORY_OPEN, texts, "snapshot.open");
         this.revision = revision;
@@ -43,6 +53,8 @@ public final class OpenSnapshotDialog extends RequestDialog {
         this.background = background;
         this.texts = texts;
         this.show = show;
+        this.startCopy = startCopy;
+        copyOffer = message(texts.get("snapshot.error.E3FX_SAVE"));
         path = new PathField("snapshot-path", texts);
         path.addChooser("snapshot.open.file", () -> path.openFile(owner));
         path.addChooser("snapshot.open.directory", () -> path.openFolder(owner));
@@ -57,7 +69,8 @@ public final class OpenSnapshotDialog extends RequestDialog {
         String sentence = revision == Backup.NEWEST
                 ? texts.get("snapshot.open.sentence")
                 : texts.get("snapshot.open.revision", String.valueOf(revision));
-        append(message(sentence), field(texts.get("snapshot.open.path"), path), opening.bar());
+        append(message(sentence), field(texts.get("snapshot.open.path"), path), copyOffer, opening.bar());
+        path.textField().textProperty().subscribe(_ -> offerCopy(false));
         widen();
         onClosed(opening::cancel);
     }
@@ -80,13 +93,41 @@ public final class OpenSnapshotDialog extends RequestDialog {
     }
 
     private void start(Path file) {
+        if (copyOffer.isVisible()) {
+            close();
+            startCopy.accept(file);
+            return;
+        }
         showError("");
         opening.start(
-                progress -> SnapshotSession.open(file, revision, separator, background.scheduler(), progress),
-                session -> {
-                    close();
-                    show.accept(session);
-                },
-                SnapshotSession::close);
+                progress -> read(file, progress), this::opened, session -> session.ifPresent(SnapshotSession::close));
+    }
+
+    /** Returns empty for a file of {@code e3fx save}, which only a member can read. */
+    private Optional<SnapshotSession> read(Path file, DoubleConsumer progress)
+            throws IOException, InterruptedException {
+        try {
+            return Optional.of(SnapshotSession.open(file, revision, separator, background.scheduler(), progress));
+        } catch (SnapshotException e) {
+            if (e.reason() == SnapshotException.Reason.E3FX_SAVE) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private void opened(Optional<SnapshotSession> session) {
+        if (session.isPresent()) {
+            close();
+            show.accept(session.get());
+        } else {
+            offerCopy(true);
+            focus(action());
+        }
+    }
+
+    private void offerCopy(boolean isOffered) {
+        Nodes.show(copyOffer, isOffered);
+        action().setText(texts.get(isOffered ? "menu.localCopy" : "snapshot.open.action"));
     }
 }

@@ -446,6 +446,12 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     }
 
     @Override
+    public boolean admitsOtherMachines() {
+        return memberActions() instanceof LocalViewModel local
+                && local.state().settings().admitsOtherMachines();
+    }
+
+    @Override
     public Optional<KnownCluster> localCluster() {
         return memberActions() instanceof LocalViewModel local
                 ? Optional.of(new KnownCluster(local.folder()))

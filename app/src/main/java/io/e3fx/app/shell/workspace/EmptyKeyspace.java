@@ -8,7 +8,6 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.FirstKeyExample;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.page.TerminalDialog;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
@@ -20,7 +19,6 @@ import io.e3fx.icons.Icon;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
@@ -60,7 +58,8 @@ final class EmptyKeyspace extends VBox {
         local = cluster.memberActions() instanceof LocalViewModel model ? Optional.of(model) : Optional.empty();
         getStyleClass().add("first-screen");
 
-        Button copy = Nodes.iconButton(Icon.COPY, texts.get("welcome.copy"), this::copyEndpoints, Styles.SMALL);
+        Button copy = Nodes.iconButton(
+                Icon.COPY, texts.get("welcome.copy"), () -> commands.run(AppCommand.COPY_ENDPOINTS), Styles.SMALL);
         copy.setId("first-endpoints");
         endpoints = Nodes.row("first-endpoints", addresses, Nodes.unshrinkable(copy));
         head = Nodes.head(
@@ -77,10 +76,7 @@ final class EmptyKeyspace extends VBox {
         Button samples = Nodes.shownWhen(
                 button(Icon.BOOK, AppCommand.LOAD_SAMPLES, commands),
                 commands.offeredProperty(AppCommand.LOAD_SAMPLES));
-        terminal = Nodes.button(
-                Icon.TERMINAL,
-                texts.get("terminal.open"),
-                () -> TerminalDialog.show(page.host().window(), cluster, texts));
+        terminal = button(Icon.TERMINAL, AppCommand.TERMINAL, commands);
         FlowPane buttons = Nodes.flow(showOther, newKey, samples, terminal);
         Nodes.show(buttons, !cluster.session().isSnapshot());
 
@@ -154,9 +150,7 @@ final class EmptyKeyspace extends VBox {
         }
         Nodes.toggleStyleClass(newKey, Styles.ACCENT, other.isEmpty());
 
-        // The examples write a key, and a terminal has none of the connection's safeguards.
-        boolean isGuarded = !cluster.session().access().cautions().isEmpty()
-                || page.safeguard().markedProperty().getValue();
+        boolean isGuarded = EndpointCommands.isGuarded(page);
         Nodes.show(terminal, example.isEmpty() && !isGuarded);
         example.ifPresent(view -> view.update(isRunning && !isGuarded));
     }
@@ -170,11 +164,6 @@ final class EmptyKeyspace extends VBox {
 
     private List<Endpoint> localEndpoints() {
         return local.map(model -> model.state().connectionEndpoints()).orElse(List.of());
-    }
-
-    private void copyEndpoints() {
-        String all = localEndpoints().stream().map(Endpoint::toString).collect(Collectors.joining(","));
-        page.host().copy(all, texts.get("empty.endpoints"));
     }
 
     private Button button(Icon icon, AppCommand command, CommandTable commands) {

@@ -15,9 +15,6 @@ public interface PagesHost extends PageHost {
     /** The cut or copied keys, which all tabs share. */
     TreeClipboard clipboard();
 
-    /** Starts the local cluster of the selected tab. */
-    void startLocalCluster();
-
     /** Switches the selected tab to its other keyspace and returns that page. */
     Workspace showOtherApi();
 

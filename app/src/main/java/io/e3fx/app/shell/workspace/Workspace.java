@@ -141,6 +141,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 context);
         recovery = new ConnectionRecovery(page, () -> follow(new Link.SignIn()), reopen);
         subscriptions.add(() -> host.clipboard().release(cluster));
+        EndpointCommands.register(page, cluster, commands);
         tabs = new TabCommands(page, cluster.tabs());
         center = new CenterPane(
                 cluster,

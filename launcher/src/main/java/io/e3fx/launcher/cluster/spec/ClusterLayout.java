@@ -61,10 +61,14 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
 
     /** Returns the members' comma-separated URLs for containers; empty without an additional client address. */
     public Optional<String> listenEndpoints() {
-        return settings.listen()
-                .map(address -> members.stream()
-                        .map(member -> member.urlForContainers(address).toString())
-                        .collect(Collectors.joining(",")));
+        return settings.listen().map(this::endpointsAt);
+    }
+
+    /** Returns the members' comma-separated URLs at this address. For a wildcard, they name a container's host. */
+    public String endpointsAt(ListenAddress address) {
+        return members.stream()
+                .map(member -> member.urlForContainers(address).toString())
+                .collect(Collectors.joining(","));
     }
 
     /**

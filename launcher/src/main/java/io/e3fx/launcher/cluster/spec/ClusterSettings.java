@@ -87,6 +87,11 @@ public record ClusterSettings(
         return listen.filter(address -> !address.isLoopback());
     }
 
+    /** Whether other machines can connect without a certificate, so that only auth protects the data. */
+    public boolean admitsOtherMachines() {
+        return exposedAddress().isPresent() && !security.clientCertificates();
+    }
+
     /** Returns the command-line flags that apply these settings to a member. */
     public List<String> flags() {
         List<String> flags = new ArrayList<>();

@@ -123,6 +123,16 @@ public record ClusterSpec(
                 members, basePort, hostWhitelist, memory, snapshot, security, memberFlags, seed, address);
     }
 
+    /** Returns a copy that also requests {@code --listen 0.0.0.0 --auth}. */
+    public ClusterSpec shared() {
+        return withListen(Optional.of(ListenAddress.ALL)).withSecurity(new Security(security.transport(), true));
+    }
+
+    /** Returns a copy that also requests {@code --listen 127.0.0.1}. */
+    public ClusterSpec unshared() {
+        return withListen(Optional.of(ListenAddress.HOME));
+    }
+
     public ClusterSpec withMemberFlags(Optional<List<String>> flags) {
         return new ClusterSpec(members, basePort, hostWhitelist, memory, snapshot, security, flags, seed, listen);
     }

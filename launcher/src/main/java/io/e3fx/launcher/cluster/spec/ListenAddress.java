@@ -1,12 +1,16 @@
 package io.e3fx.launcher.cluster.spec;
 
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.SocketException;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 
 /**
  * The address on which members accept clients in addition to 127.0.0.1. Immutable.
@@ -16,6 +20,9 @@ import java.util.List;
 public record ListenAddress(InetAddress ip) {
     /** The address that members always listen on. Requesting it removes the additional address. */
     public static final ListenAddress HOME = parse("127.0.0.1");
+
+    /** All addresses of the machine, whichever it has at the time. */
+    public static final ListenAddress ALL = parse("0.0.0.0");
 
     /**
      * Parses an IP address, without a name lookup.
@@ -74,6 +81,30 @@ public record ListenAddress(InetAddress ip) {
     }
 
     /**
+     * Returns the addresses that other machines may reach now, with the names of their network interfaces. A wildcard
+     * yields IPv6 addresses only if there are no others, because an interface has many of them.
+     */
+    public SequencedMap<ListenAddress, String> networkAddresses() throws SocketException {
+        // Bridges and tunnels are created after the hardware's interfaces.
+        List<NetworkInterface> networks = NetworkInterface.networkInterfaces()
+                .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
+                .toList();
+        SequencedMap<ListenAddress, String> found = new LinkedHashMap<>();
+        for (NetworkInterface network : networks) {
+            for (InetAddress address : network.inetAddresses().toList()) {
+                boolean isRoutable = !address.isLoopbackAddress() && !address.isLinkLocalAddress();
+                if (isWildcard() ? isRoutable && network.isUp() : address.equals(ip)) {
+                    found.put(new ListenAddress(address), network.getDisplayName());
+                }
+            }
+        }
+        if (found.keySet().stream().anyMatch(address -> address.ip instanceof Inet4Address)) {
+            found.keySet().removeIf(address -> address.ip instanceof Inet6Address);
+        }
+        return found;
+    }
+
+    /**
      * Checks that members can listen on the address now.
      *
      * @throws ClusterException if the machine does not have it
@@ -89,8 +120,7 @@ public record ListenAddress(InetAddress ip) {
         } catch (IOException e) {
             reason = ClusterException.reason(e);
         }
-        throw new ClusterException("cannot listen on " + this + ": " + reason
-                + "; select another with --listen ADDRESS, or only loopback with --listen " + HOME);
+        throw new ClusterException(ClusterRejection.of(ClusterRejection.Reason.LISTEN_ADDRESS, this, reason));
     }
 
     /** Returns the address without brackets or a zone. In an IPv6 address, the first run of zeros is abbreviated. */

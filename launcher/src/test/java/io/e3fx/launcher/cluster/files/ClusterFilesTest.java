@@ -12,6 +12,7 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
@@ -161,7 +162,7 @@ class ClusterFilesTest {
         shifted.save(new ClusterRecord(
                 List.of(new ClusterRecord.Entry("etcd1", ports, 2379, Origin.INITIAL, Optional.empty()))));
 
-        new KnownCluster(shifted.folder()).configure(Optional.empty(), List.of(), 2389);
+        new KnownCluster(shifted.folder()).configure(Optional.empty(), List.of(), 2389, ClusterSpec.ANY);
 
         assertThat(shifted.record().orElseThrow().members())
                 .containsExactly(new ClusterRecord.Entry("etcd1", ports, Origin.INITIAL));

@@ -1,0 +1,196 @@
+package io.e3fx.app;
+
+import static io.e3fx.app.ProcessDriver.START;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
+import io.e3fx.testkit.ExternalProgram;
+import io.e3fx.testkit.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javafx.scene.input.Clipboard;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+/** Does the everyday tasks that need the files and the ports of a real member. */
+@ExtendWith(FxExtension.class)
+@Tag("long")
+class EverydayLocalTasksIT {
+
+    @TempDir
+    static Path home;
+
+    private Path folder;
+    private Wiring wiring;
+    private ProcessDriver driver;
+
+    @Start
+    void start(Stage stage) throws IOException {
+        folder = Files.createTempDirectory(home, "app");
+        wiring = new Wiring(stage, Optional.of(folder), Settings.defaults());
+        wiring.window().show();
+    }
+
+    @BeforeEach
+    void drive(FxRobot robot) {
+        driver = new ProcessDriver(robot, wiring);
+    }
+
+    @AfterEach
+    void tearDown() throws InterruptedException {
+        driver.close();
+    }
+
+    @Test
+    void savesAClusterWithOnlyV2KeysEmptiesItAndGetsTheKeysBack() {
+        createCluster();
+        driver.put(greeting("default"), "good-morning");
+        driver.requireLive(ApiVersion.V2);
+        driver.open("overview");
+        String file = folder.resolve("saved.e3fx").toString();
+        driver.click("#maintenance-SNAPSHOT");
+        driver.enter("#maintenance-typed", file);
+        driver.click("#dialog-action");
+        driver.await("saved", () -> driver.showsPartly("Saved with v2 and v3 keys"));
+
+        reset();
+        assertThat(driver.get(greeting("default"))).contains("Key not found");
+
+        driver.switchTo(ApiVersion.V2);
+        driver.open("overview");
+        driver.click("#maintenance-restore");
+        driver.enter("#snapshot-path", file);
+        driver.click("#dialog-action");
+        driver.click("Start a local copy…");
+        driver.enter("#new-cluster-name", "copy");
+        startOnFreePorts();
+        driver.requireLive(ApiVersion.V2);
+        driver.await("the restored key", () -> driver.isInTree("/greeting"));
+        assertThat(driver.get(greeting("copy"))).contains("good-morning");
+
+        driver.reveal("/greeting");
+        driver.await("the value", () -> driver.value().equals("good-morning"));
+        driver.choose(AppCommand.COPY_TO_CLUSTER);
+        confirm();
+        driver.awaitCluster(
+                "the key is back", () -> driver.get(greeting("default")).contains("good-morning"));
+    }
+
+    @Test
+    void letsAColleagueConnectOnlyWithThePassword() throws Exception {
+        assumeThat(ListenAddress.ALL.networkAddresses()).as("a network address").isNotEmpty();
+        var _ = ExternalProgram.CURL.path();
+        createCluster();
+        enableAuthWithoutStoringThePassword();
+
+        toggleSharing();
+        driver.await("the address is announced", () -> driver.showsToast("default accepts other computers at http://"));
+        driver.choose(AppCommand.SHARED_ADDRESS);
+        driver.click("#share-password");
+        String password = FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString());
+        String url = FxExtension.onFx(() -> driver.robot()
+                .lookup(".dialog-body .command-text")
+                .queryLabeled()
+                .getText());
+        assertThat(url).doesNotContain("127.0.0.1");
+        driver.click("Close");
+        requiresPassword(url, password);
+
+        driver.open("access");
+        driver.click("#accounts-DISABLE");
+        driver.await("auth stays", () -> driver.shows("This cluster needs authentication"));
+        driver.click("Close");
+        reset();
+        requiresPassword(url, password);
+
+        toggleSharing();
+        assertThat(curl(url + "/version")).startsWith("curl: (7)");
+    }
+
+    private static void requiresPassword(String url, String password) {
+        String v2 = url + "/v2/keys/a?value=1";
+        assertThat(curl(v2)).contains("Insufficient credentials");
+        assertThat(curl(v2, "-XPUT")).contains("Insufficient credentials");
+        assertThat(curl(v2, "-XPUT", "-u", "root:" + password)).contains("createdIndex");
+
+        String v3 = url + "/v3/kv/put";
+        String put = "{\"key\":\"YQ==\"}";
+        String login = "{\"name\":\"root\",\"password\":\"%s\"}".formatted(password);
+        String token =
+                curl(url + "/v3/auth/authenticate", "-d", login).replaceFirst("(?s).*\"token\":\"([^\"]*).*", "$1");
+        assertThat(curl(v3, "-d", put)).contains("user name is empty");
+        assertThat(curl(v3, "-d", put, "-H", "Authorization: " + token)).contains("raft_term");
+    }
+
+    private static String curl(String url, String... options) {
+        List<String> arguments = new ArrayList<>(List.of("--globoff", "--noproxy", "*", url));
+        arguments.addAll(List.of(options));
+        return ProcessDriver.curl(arguments.toArray(String[]::new));
+    }
+
+    private void createCluster() {
+        driver.choose(AppCommand.NEW_LOCAL);
+        driver.click("#new-cluster-1");
+        startOnFreePorts();
+        driver.requireLive(ApiVersion.V3);
+    }
+
+    private void startOnFreePorts() {
+        driver.enter("#cluster-port", Integer.toString(FreePorts.next()));
+        confirm();
+        driver.awaitRestart();
+    }
+
+    private void enableAuthWithoutStoringThePassword() {
+        driver.open("access");
+        driver.click("#accounts-ENABLE");
+        driver.type("pw\tpw\n");
+        driver.await("root's view", START, () -> driver.showsPartly("signed in as root"));
+    }
+
+    private void toggleSharing() {
+        driver.click("Home");
+        driver.click("#stop-local");
+        driver.await("stopped", () -> driver.isUsable("#start-local"));
+        driver.click("#menu-local");
+        driver.click("#settings-local");
+        driver.click("#cluster-share");
+        confirm();
+        driver.click("#start-local");
+        driver.awaitRestart();
+        driver.await("signed in", START, () -> driver.shows("Live"));
+    }
+
+    private void reset() {
+        Object before = driver.workspace();
+        driver.choose(AppCommand.RESET_LOCAL);
+        confirm();
+        driver.await("the new cluster", START, () -> !driver.workspace().equals(before) && driver.shows("Live"));
+    }
+
+    private void confirm() {
+        driver.click("#dialog-action");
+        driver.await("the dialog has closed", START, () -> driver.count("#dialog-action") == 0);
+    }
+
+    private String greeting(String cluster) {
+        return new ClusterHome(folder).cluster(cluster).endpoints().getFirst() + "/v2/keys/greeting";
+    }
+}

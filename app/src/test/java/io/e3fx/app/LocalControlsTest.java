@@ -1,0 +1,126 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.local.ClusterControl;
+import io.e3fx.app.local.ClusterTexts;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.testkit.TestCluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.input.Clipboard;
+import org.junit.jupiter.api.Test;
+
+/** Tests the controls that a local cluster has in its tab and in its forms. */
+class LocalControlsTest extends KitWindow {
+
+    @Override
+    ClusterControl localCluster(Path folder, ClusterTexts texts) {
+        return new KitClusterControl(folder, cluster, kit.clock());
+    }
+
+    @Test
+    void startTakesThePlaceOfStop() {
+        startCluster();
+        driver.open("overview");
+        driver.advance(Duration.ofSeconds(2));
+        Point2D place = centre("#stop-all");
+        driver.click("#stop-all");
+        driver.advance(Duration.ofSeconds(5));
+
+        assertThat(centre("#start-all").distance(place)).isLessThan(2);
+        assertThat(driver.menuItem(AppCommand.TERMINAL).isDisable()).isTrue();
+        driver.click("#start-all");
+        driver.requireLive(ApiVersion.V3);
+        driver.expect("Stop", () -> driver.isUsable("#stop-all") && !driver.isUsable("#start-all"));
+    }
+
+    @Test
+    void clusterMenuHandsOutTheAddressOfTheSelectedTab() {
+        startCluster();
+        put("/k", "v");
+        handsOut(cluster);
+
+        TestCluster other = kit.cluster();
+        open(ConnectionSettings.of(other.endpoints()).with(ApiVersion.V3));
+        handsOut(other);
+    }
+
+    private void handsOut(TestCluster shown) {
+        String endpoint = shown.endpoints().getFirst().toString();
+        driver.choose(AppCommand.COPY_ENDPOINTS);
+        driver.expect(
+                "the endpoints",
+                () -> endpoint.equals(Clipboard.getSystemClipboard().getString()));
+        driver.choose(AppCommand.TERMINAL);
+        driver.expect(
+                "the command",
+                () -> driver.robot()
+                        .lookup(".terminal-examples .command-text")
+                        .queryLabeled()
+                        .getText()
+                        .contains(endpoint));
+        driver.click("Close");
+    }
+
+    @Test
+    void snapshotIncludesV2KeysWhileTheyAreShown() {
+        startCluster();
+        put("/k", "v");
+        cluster.putV2("/k", "v");
+        driver.advance(Duration.ofSeconds(5));
+        driver.switchTo(ApiVersion.V3);
+        driver.open("overview");
+        driver.click("#maintenance-SNAPSHOT");
+        assertThat(isSelected("#maintenance-withV2")).isFalse();
+        driver.enter("#maintenance-typed", home.resolve("v3.db").toString());
+        driver.click("#dialog-action");
+        driver.expect("the omission", () -> driver.showsPartly("checksum verified. The v2 keys are not included."));
+
+        driver.switchTo(ApiVersion.V2);
+        driver.click("#maintenance-SNAPSHOT");
+        assertThat(isSelected("#maintenance-withV2")).isTrue();
+        assertThat(driver.robot()
+                        .lookup("#maintenance-typed")
+                        .queryTextInputControl()
+                        .getText())
+                .endsWith(".e3fx");
+    }
+
+    @Test
+    void listenFlagPointsToTheChoiceWhichRequiresAuth() {
+        driver.choose(AppCommand.NEW_LOCAL);
+        driver.enter("#cluster-flags", "-listen-client-urls http://0.0.0.0:2379");
+        driver.click("#dialog-action");
+        driver.expect("the remedy", () -> driver.showsPartly("Remove --listen-client-urls, and select"));
+        assertThat(isSelected("#cluster-share")).isFalse();
+
+        driver.click("#cluster-share");
+        assertThat(isSelected("#new-cluster-auth")).isTrue();
+        assertThat(driver.isUsable("#new-cluster-auth")).isFalse();
+        driver.click("#cluster-share");
+        assertThat(isSelected("#new-cluster-auth")).isFalse();
+    }
+
+    private void startCluster() {
+        driver.click("#start-local");
+        driver.requireLive(ApiVersion.V3);
+    }
+
+    private boolean isSelected(String query) {
+        return FxExtension.onFx(
+                () -> driver.robot().lookup(query).queryAs(CheckBox.class).isSelected());
+    }
+
+    private Point2D centre(String query) {
+        Node node = driver.usable(query).orElseThrow();
+        return FxExtension.onFx(() -> node.localToScene(
+                node.getLayoutBounds().getCenterX(), node.getLayoutBounds().getCenterY()));
+    }
+}

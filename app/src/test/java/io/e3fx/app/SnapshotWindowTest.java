@@ -99,6 +99,31 @@ class SnapshotWindowTest extends KitWindow {
     }
 
     @Test
+    void restoreDestinationFollowsTheSourceUntilItIsEdited() throws Exception {
+        put("/staging/db/host", "old");
+        put("/other", "1");
+        Path backup = home.resolve("backup.db");
+        KitSnapshots.save(cluster, backup);
+        put("/staging/db/host", "new");
+        connect();
+        driver.open("overview");
+        driver.click("#maintenance-restore");
+        driver.enter("#snapshot-path", backup.toString());
+        driver.click("#dialog-action");
+
+        driver.enter("#compare-directory", "/staging");
+        driver.click("Show differences");
+        driver.expect("only that directory", () -> driver.shows("Update 1 key") && !driver.showsPartly("only here"));
+
+        driver.enter("#differences-directory", "/staging/db");
+        driver.enter("#compare-directory", "/staging/db");
+        driver.enter("#compare-directory", "/staging");
+        driver.click("Show differences");
+        driver.click("Create 1 key");
+        assertThat(get("/staging/db/db/host")).isEqualTo("old");
+    }
+
+    @Test
     void restoreNeedsAnOpenCluster() throws Exception {
         put("/a", "1");
         Path backup = home.resolve("backup.db");

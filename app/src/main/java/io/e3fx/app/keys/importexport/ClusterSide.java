@@ -36,6 +36,7 @@ final class ClusterSide implements ComparisonSide {
     private final ComboBox<ShownCluster> cluster = new ComboBox<>();
     private final TextField directory = new TextField();
     private final String initialTarget;
+    private boolean targetFollowsSource;
 
     ClusterSide(ShownCluster currentCluster, Link.Compare initial, PageHost host, Texts texts) {
         initialTarget = initial.targetDirectory();
@@ -50,9 +51,21 @@ final class ClusterSide implements ComparisonSide {
         directory.setText(initial.sourceDirectory());
     }
 
+    /**
+     * In a comparison of two whole keyspaces, such as a restore, a source directory narrows both sides until the user edits
+     * the destination. A directory that the user has selected stays the destination.
+     */
     @Override
     public void suggestDirectory(StringProperty target) {
         target.set(initialTarget);
+        targetFollowsSource = initialTarget.equals(directory.getText())
+                && access(currentCluster).path(initialTarget).isRoot();
+        target.subscribe((_, now) -> targetFollowsSource &= now.equals(directory.getText()));
+        directory.textProperty().subscribe((_, now) -> {
+            if (targetFollowsSource && !cluster.getValue().equals(currentCluster)) {
+                target.set(now);
+            }
+        });
     }
 
     /** Whether the source can become the side that is changed. */

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Import, export, comparison and copying between keyspaces. */
 class ImportExportWindowTest extends KitWindow {
@@ -272,21 +274,62 @@ class ImportExportWindowTest extends KitWindow {
     }
 
     @Test
-    void destinationReplacesTheExportedDirectoryUnlessTheUserKeepsIt() throws Exception {
+    void directoryOfAReceivedFileIsReplacedOnlyIfTheUserSelectsIt() throws Exception {
         put("/production/db/host", "old");
         connect();
         driver.reveal("/production");
         run(AppCommand.IMPORT_HERE);
         preview("received.yaml", "/staging:\n  db:\n    host: new\n");
+        driver.expect("a new key", () -> driver.shows("Create 1 key"));
+
+        driver.click("#import-source");
+        driver.press(KeyCode.DOWN);
+        driver.press(KeyCode.ENTER);
         driver.expect(
-                "the proposal",
+                "the refreshed preview",
                 () -> driver.shows("Replace /staging/ with the destination") && driver.shows("Update 1 key"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        assertThat(get("/production/db/host")).isEqualTo("old");
+        driver.click("Update 1 key");
+        assertThat(get("/production/db/host")).isEqualTo("new");
+    }
 
-        choose("#import-source", Bytes.EMPTY);
+    @ParameterizedTest
+    @EnumSource(names = {"CSV", "ETCDCTL"})
+    void destinationReplacesTheDirectoryOfARememberedExport(FileFormat format) {
+        put("/apps/pay/db/host", "db");
+        put("/sandbox/note", "x");
+        connect();
+        driver.reveal("/apps/pay");
+        run(AppCommand.EXPORT);
+        choose("#export-format", format);
+        String file = home.resolve("out." + format.extension()).toString();
+        driver.enter("#export-place", file);
+        driver.click("#dialog-action");
+
+        driver.reveal("/sandbox");
+        run(AppCommand.IMPORT_HERE);
+        driver.enter("#import-file", file);
         driver.click("Show differences");
         driver.click("Create 1 key");
-        assertThat(get("/production/staging/db/host")).isEqualTo("new");
+        assertThat(get("/sandbox/db/host")).isEqualTo("db");
+    }
+
+    @Test
+    void namesThatCollideInTheDestinationCanAllBePrefixed() throws Exception {
+        put("/copy/note", "x");
+        connect();
+        driver.reveal("/copy");
+        run(AppCommand.IMPORT_HERE);
+        driver.enter(
+                "#import-file",
+                Files.writeString(home.resolve("all.yaml"), "/a: 1\n/copy/a: 2\n")
+                        .toString());
+        driver.click("Show differences");
+        driver.expect("the list", () -> driver.isUsable("#import-source"));
+        choose("#import-source", Bytes.EMPTY);
+        driver.click("Create 2 keys");
+        assertThat(List.of(get("/copy/a"), get("/copy/copy/a"))).containsExactly("1", "2");
     }
 
     @Test

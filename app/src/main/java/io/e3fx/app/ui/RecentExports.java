@@ -12,26 +12,33 @@ public record RecentExports(List<Exported> files) {
 
     private static final int MAX_FILES = 50;
 
-    /** An export, with the prefix that turns the names in it into full key names. */
-    public record Exported(String file, String prefix) {}
+    /**
+     * An export.
+     *
+     * @param prefix the import destination that gives the keys their names again
+     * @param directory the prefix of the exported directory if the names include it. Otherwise it is empty, as it is in
+     *     settings from before 1.7.0.
+     */
+    public record Exported(String file, String prefix, String directory) {
+        public boolean hasFullNames() {
+            return prefix.isEmpty() || !directory.isEmpty();
+        }
+    }
 
     public RecentExports {
         files = files.stream().limit(MAX_FILES).toList();
     }
 
-    public RecentExports with(Path file, String prefix) {
-        Exported added = new Exported(file.normalize().toString(), prefix);
+    public RecentExports with(Path file, String prefix, String directory) {
+        Exported added = new Exported(file.normalize().toString(), prefix, directory);
         Stream<Exported> others = files.stream().filter(old -> !old.file().equals(added.file()));
         return new RecentExports(Stream.concat(Stream.of(added), others).toList());
     }
 
     /** Absent if the file is not a recent export. */
-    public Optional<String> prefixOf(Path file) {
+    public Optional<Exported> find(Path file) {
         String name = file.normalize().toString();
-        return files.stream()
-                .filter(old -> old.file().equals(name))
-                .map(Exported::prefix)
-                .findFirst();
+        return files.stream().filter(old -> old.file().equals(name)).findFirst();
     }
 
     /** The folder of the last export, or else the user's home. It may no longer exist. */

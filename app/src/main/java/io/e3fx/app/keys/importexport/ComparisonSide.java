@@ -18,6 +18,9 @@ interface ComparisonSide {
     /** Registers an action to run whenever the input changes. */
     void onChange(Runnable action);
 
+    /** Registers an action to run after a selection whose effect the preview shows at once. */
+    default void onRefresh(Runnable action) {}
+
     /**
      * Returns the task that computes the differences; absent until the user has specified the source.
      *

@@ -102,6 +102,7 @@ final class DifferencesDialog extends RequestDialog {
                 .flatMap(state -> state instanceof State.Found && !isReadOnly ? denial : null)
                 .orElse(Optional.empty()));
         side.onChange(model::reset);
+        side.onRefresh(this::compare);
         directory.textProperty().subscribe((_, _) -> model.reset());
         includeTargetOnly.selectedProperty().subscribe((_, _) -> model.reset());
         onClosed(view::close);
@@ -144,6 +145,11 @@ final class DifferencesDialog extends RequestDialog {
             });
             return;
         }
+        compare();
+    }
+
+    private void compare() {
+        model.reset();
         Optional<Callable<Differences>> reading = side.comparisonTask(
                 planner.withProgress(model.newProgressListener()),
                 directory.getText(),

@@ -142,7 +142,8 @@ final class ExportDialog extends RequestDialog {
         switch (result) {
             case Written.Done(Path file) -> {
                 State last = model.stateProperty().get();
-                host.recentExports().set(host.recentExports().get().with(file, model.importPrefix()));
+                host.recentExports()
+                        .set(host.recentExports().get().with(file, model.importPrefix(), model.namedDirectory()));
                 close();
                 if (last instanceof State.ObjectsReady ready) {
                     showNextSteps(ready.report(), file);

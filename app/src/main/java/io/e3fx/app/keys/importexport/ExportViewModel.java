@@ -151,6 +151,12 @@ public final class ExportViewModel implements AutoCloseable {
         return isFull && !TreePath.ofPrefix(prefix).isRoot() ? "" : prefix.toString();
     }
 
+    /** The prefix of the exported directory if the file's names include it; otherwise empty. */
+    String namedDirectory() {
+        Bytes prefix = source.map(ExportSource::strippedPrefix).orElse(Bytes.EMPTY);
+        return format.get().writesFullNames(names.get()) ? prefix.toString() : "";
+    }
+
     /** Reads the given keys and directories recursively. They must not overlap. */
     public void read(List<TreePath> selection) {
         selected = selection.stream().sorted().toList();

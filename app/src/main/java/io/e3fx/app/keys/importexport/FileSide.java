@@ -16,9 +16,7 @@ import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.InvalidFileException;
-import io.e3fx.keyspace.formats.KeyNames;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.ReadOptions;
@@ -108,6 +106,10 @@ final class FileSide implements ComparisonSide {
                 && failure.fault() != InvalidFileException.Fault.UNREADABLE) {
             // An option may skip the invalid part.
             options.offerForFormat();
+            if (failure.fault() == InvalidFileException.Fault.DUPLICATE_KEY) {
+                // A name that stays inside the destination can collide with one that moves there.
+                source.offerWithoutPreview();
+            }
         }
     }
 
@@ -115,8 +117,12 @@ final class FileSide implements ComparisonSide {
     public void onChange(Runnable action) {
         pathField.textField().textProperty().subscribe((_, _) -> action.run());
         options.onChange(action);
-        source.onChange(action);
         setsTtls.selectedProperty().subscribe((_, _) -> action.run());
+    }
+
+    @Override
+    public void onRefresh(Runnable action) {
+        source.onChange(action);
     }
 
     @Override
@@ -131,12 +137,10 @@ final class FileSide implements ComparisonSide {
     }
 
     private ReadOptions withHints(ReadOptions reading, Path file, Optional<Bytes> selected) {
-        boolean mayHaveFullNames = FileFormat.ofName(file.toString())
-                .map(FileFormat::offersFullNames)
-                .orElse(true);
-        Optional<KeyNames> exportedWith =
-                exports.prefixOf(file).map(prefix -> prefix.isEmpty() ? KeyNames.FULL : KeyNames.RELATIVE);
-        return mayHaveFullNames ? reading.replacingSource(new SourceDirectory.Hints(exportedWith, selected)) : reading;
+        Optional<Bytes> exported = exports.find(file)
+                .filter(RecentExports.Exported::hasFullNames)
+                .map(export -> Bytes.parse(export.directory()));
+        return reading.replacingSource(new SourceDirectory.Hints(exported, selected));
     }
 
     @Override
@@ -154,7 +158,11 @@ final class FileSide implements ComparisonSide {
 
     /** Relative names in an export need their former prefix to be full names again. */
     private String exportedPrefix() {
-        return pathField.path().flatMap(exports::prefixOf).orElse("");
+        return pathField
+                .path()
+                .flatMap(exports::find)
+                .map(RecentExports.Exported::prefix)
+                .orElse("");
     }
 
     /** For the root, returns what its export strips: the separator if every key starts with it, or else nothing. */

@@ -23,6 +23,7 @@ final class SourceChoice {
                 "source",
                 List.of(Bytes.EMPTY),
                 prefix -> prefix.isEmpty() ? ui.text("source.none") : ui.text("source.replace", prefix.toString()));
+        prefixes.setPromptText(ui.text("source"));
         prefixes.valueProperty().subscribe((_, now) -> {
             if (!isUpdating) {
                 selected = Optional.ofNullable(now);
@@ -46,12 +47,22 @@ final class SourceChoice {
 
     void show(SourceDirectory source) {
         isUpdating = true;
-        prefixes.getItems()
-                .setAll(Stream.concat(Stream.of(Bytes.EMPTY), source.choices().stream())
-                        .toList());
+        List<Bytes> items =
+                Stream.concat(Stream.of(Bytes.EMPTY), source.choices().stream()).toList();
+        // The list may be open, because each selection refreshes the preview.
+        if (!items.equals(prefixes.getItems())) {
+            prefixes.getItems().setAll(items);
+        }
         prefixes.setValue(source.prefix());
         isUpdating = false;
         Nodes.show(prefixes, !source.choices().isEmpty());
+    }
+
+    void offerWithoutPreview() {
+        isUpdating = true;
+        prefixes.setValue(selected.orElse(null));
+        isUpdating = false;
+        Nodes.show(prefixes, true);
     }
 
     void reset() {

@@ -78,7 +78,9 @@ final class SettingsJson {
                         settings.exports().files().stream()
                                 .map(each -> JsonObject.EMPTY
                                         .with("file", each.file())
-                                        .with("prefix", each.prefix()))
+                                        .with("prefix", each.prefix())
+                                        // Needs no new format: if an older release drops it, the user selects it.
+                                        .with("directory", each.directory()))
                                 .toList())
                 .with("bookmarks", marks)
                 .with(
@@ -261,7 +263,8 @@ final class SettingsJson {
                 text(json, "wrapping").map(Settings.Wrapping::valueOf).orElse(defaults.wrapping()),
                 !json.isTrue("jsonAsStored"),
                 new RecentExports(json.objects("exports").stream()
-                        .map(each -> new RecentExports.Exported(each.text("file"), each.text("prefix")))
+                        .map(each -> new RecentExports.Exported(
+                                each.text("file"), each.text("prefix"), each.text("directory")))
                         .toList()),
                 new KnownClusters(
                         connections(json, "connections"),

@@ -176,7 +176,9 @@ class SettingsFileTest {
                 new Settings.Dividers(0.3, 0.7, 0.6, COLUMNS, false),
                 Settings.Wrapping.OFF,
                 false,
-                RecentExports.NONE.with(Path.of("/exports/app.yaml"), "/app/"),
+                RecentExports.NONE
+                        .with(Path.of("/exports/app.yaml"), "/app/", "")
+                        .with(Path.of("/exports/web.csv"), "", "/web/"),
                 new KnownClusters(
                         List.of(ORDERS),
                         List.of(

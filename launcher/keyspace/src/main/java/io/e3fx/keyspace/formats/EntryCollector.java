@@ -20,7 +20,6 @@ final class EntryCollector implements EntrySink {
     private final Losses.Collector losses = Losses.Collector.ofImport(Losses.NONE);
     private final List<Bytes> listEnds = new ArrayList<>();
     private Naming naming = Naming.RELATIVE;
-    private String lastTopDirectory = "";
     private int count;
     private long totalBytes;
     private long maxTotalBytes = FileLimits.MAX_TOTAL_BYTES;
@@ -80,7 +79,6 @@ final class EntryCollector implements EntrySink {
 
     /** Notes an object or mapping below the top of a nested file. */
     void beginDirectory(String name) {
-        lastTopDirectory = name;
         if (name.isEmpty()) {
             naming = Naming.BELOW_EMPTY_NAME;
         } else if (naming == Naming.FLAT) {
@@ -132,6 +130,6 @@ final class EntryCollector implements EntrySink {
     FileContents contents() {
         Losses.Collector all = Losses.Collector.ofImport(losses.losses());
         encodedName.ifPresent(name -> all.add(Loss.BASE64, name.text()));
-        return new FileContents(entries, naming, all.losses(), listEnds, lastTopDirectory);
+        return new FileContents(entries, naming, all.losses(), listEnds);
     }
 }

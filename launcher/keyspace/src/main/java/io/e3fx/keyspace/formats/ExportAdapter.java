@@ -50,7 +50,7 @@ public final class ExportAdapter {
         Spool<FileEntry> entries = FileEntryCodec.newSpool();
         try {
             ExportAdapter fitting = new ExportAdapter(format, separator, source.losses());
-            boolean isFull = format == FileFormat.ETCDCTL || (names == KeyNames.FULL && format.offersFullNames());
+            boolean isFull = format.writesFullNames(names);
             String top = isFull && format.isTree() ? topName(source) : "";
             if (top.isEmpty()) {
                 fitting.adapt(source, isFull ? Naming.WHOLE : Naming.RELATIVE, entry -> entry, entries);
@@ -83,7 +83,7 @@ public final class ExportAdapter {
         return adapt(source, FileFormat.ETCDCTL, names, separator);
     }
 
-    /** The exported directory as one name, by which an import recognizes it. Empty for the root and for binary data. */
+    /** The exported directory as one name. Empty for the root and for binary data. */
     private static String topName(ExportSource source) {
         Bytes name = TreePath.ofPrefix(source.strippedPrefix()).bytes();
         return isTextName(name) ? name.text() : "";

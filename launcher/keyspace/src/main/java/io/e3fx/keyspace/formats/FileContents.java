@@ -10,10 +10,8 @@ import java.util.List;
  * @param naming whether names are absolute or relative to a directory
  * @param losses content that could not be represented as entries
  * @param listEnds for each list that became keys, the name that one more item would have
- * @param lastTopDirectory the name of the last mapping or list at the top of a nested file; otherwise empty
  */
-public record FileContents(
-        List<FileEntry> entries, Naming naming, Losses losses, List<Bytes> listEnds, String lastTopDirectory) {
+public record FileContents(List<FileEntry> entries, Naming naming, Losses losses, List<Bytes> listEnds) {
 
     public enum Naming {
         /** Names are relative to a directory. */
@@ -29,10 +27,6 @@ public record FileContents(
     public FileContents {
         entries = List.copyOf(entries);
         listEnds = List.copyOf(listEnds);
-    }
-
-    FileContents(List<FileEntry> entries, Naming naming, Losses losses, List<Bytes> listEnds) {
-        this(entries, naming, losses, listEnds, "");
     }
 
     FileContents(List<FileEntry> entries, Losses losses) {

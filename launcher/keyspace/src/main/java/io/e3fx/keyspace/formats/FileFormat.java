@@ -62,6 +62,10 @@ public enum FileFormat {
         return this == NESTED_JSON || this == FLAT_JSON || this == YAML || this == CSV;
     }
 
+    public boolean writesFullNames(KeyNames wanted) {
+        return this == ETCDCTL || (wanted == KeyNames.FULL && offersFullNames());
+    }
+
     public boolean supportsLists() {
         return this == NESTED_JSON || this == YAML;
     }

@@ -74,6 +74,8 @@ public enum Loss {
     EMPTY_TOP,
     /** A whole key keeps its name, because it is already inside the directory into which other keys are moved. */
     ALREADY_INSIDE,
+    /** Every name starts with the destination, and gets it a second time. The only name of this loss is one such key. */
+    REPEATED_DIRECTORY,
     /** A list has more items at the destination than in the file. They stay, starting with the named one. */
     LEFTOVER_ITEMS,
     /** The file has no keys. */

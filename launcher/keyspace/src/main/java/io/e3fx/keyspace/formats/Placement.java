@@ -10,7 +10,7 @@ import java.util.List;
  * The rule that turns a name in a file and a prefix into a key, and {@linkplain #name its inverse}. Immutable.
  *
  * <p>The key is the prefix followed by the name. If the name starts with a separator, that one and the prefix's last
- * count as one. A whole key that is already inside the directory keeps its name.
+ * count as one. In a name inside the {@link SourceDirectory}, the prefix replaces that directory.
  *
  * @param prefix empty, or a directory and its separator
  * @param doublesSeparator whether the prefix keeps its last separator in any case, as exports of release 1.0 need
@@ -26,11 +26,14 @@ record Placement(Bytes prefix, char separator, Naming naming, boolean doublesSep
             Bytes prefix,
             char separator,
             Losses.Collector warnings) {
-        if (!source.prefix().isEmpty() && !SourceDirectory.isRoot(prefix)) {
-            return new Placement(prefix, separator, naming, false, source.prefix());
+        Placement usual = new Placement(prefix, separator, naming, false, source.prefix());
+        boolean prefixesAll = source.prefix().isEmpty();
+        if (prefixesAll && !SourceDirectory.isRoot(prefix)) {
+            usual.reportRepeatedDirectory(entries, warnings);
         }
-        Placement usual = new Placement(prefix, separator, naming, false, Bytes.EMPTY);
-        if (prefix.isEmpty() || naming == Naming.RELATIVE) {
+        boolean mayDouble = prefixesAll && (naming == Naming.FLAT || naming == Naming.BELOW_EMPTY_NAME);
+        boolean mayHaveSpecial = mayDouble || source.prefix().equals(prefix);
+        if (prefix.isEmpty() || !mayHaveSpecial) {
             return usual;
         }
         boolean hasPlain = false;
@@ -39,7 +42,7 @@ record Placement(Bytes prefix, char separator, Naming naming, boolean doublesSep
             hasPlain |= !usual.isSpecial(entry.name());
             hasSpecial |= usual.isSpecial(entry.name());
         }
-        if (!hasPlain && naming == Naming.BELOW_EMPTY_NAME && prefix.size() > 1) {
+        if (mayDouble && !hasPlain && naming == Naming.BELOW_EMPTY_NAME && prefix.size() > 1) {
             warnings.add(
                     Loss.EMPTY_TOP,
                     prefix.concat(Bytes.of(String.valueOf(separator))).toString());
@@ -47,15 +50,30 @@ record Placement(Bytes prefix, char separator, Naming naming, boolean doublesSep
         if (!hasPlain || !hasSpecial) {
             return usual;
         }
-        Placement placement = new Placement(prefix, separator, naming, naming != Naming.WHOLE, Bytes.EMPTY);
+        Placement placement = new Placement(prefix, separator, naming, mayDouble, source.prefix());
         for (FileEntry entry : entries) {
             if (usual.isSpecial(entry.name())) {
                 warnings.add(
-                        naming == Naming.WHOLE ? Loss.ALREADY_INSIDE : Loss.DOUBLED_SEPARATOR,
+                        mayDouble ? Loss.DOUBLED_SEPARATOR : Loss.ALREADY_INSIDE,
                         placement.key(entry.name()).toString());
             }
         }
         return placement;
+    }
+
+    private void reportRepeatedDirectory(Iterable<FileEntry> entries, Losses.Collector warnings) {
+        Bytes example = Bytes.EMPTY;
+        for (FileEntry entry : entries) {
+            if (!isInside(entry.name(), prefix, separator)) {
+                return;
+            }
+            if (example.isEmpty()) {
+                example = key(entry.name());
+            }
+        }
+        if (!example.isEmpty()) {
+            warnings.add(Loss.REPEATED_DIRECTORY, example.toString());
+        }
     }
 
     /**
@@ -63,21 +81,21 @@ record Placement(Bytes prefix, char separator, Naming naming, boolean doublesSep
      * separator after the prefix. In a flat file, two separators show that {@link #name} wrote it.
      */
     private boolean isSpecial(Bytes name) {
-        return naming == Naming.WHOLE
-                ? isInside(name, prefix)
+        return replaced.equals(prefix)
+                ? isInside(name, prefix, separator)
                 : name.has(0, separator) && !(naming == Naming.FLAT && name.has(1, separator));
     }
 
-    private boolean isInside(Bytes key, Bytes directory) {
+    static boolean isInside(Bytes key, Bytes directory, char separator) {
         return TreePath.of(key, separator).isAtOrBelow(TreePath.ofPrefix(directory));
     }
 
     Bytes key(Bytes name) {
-        if (!replaced.isEmpty() && isInside(name, replaced)) {
+        if (!replaced.isEmpty() && isInside(name, replaced, separator)) {
             // Without the separators, so that the directory's own key moves too.
             return prefix.slice(0, prefix.size() - 1).concat(name.slice(replaced.size() - 1, name.size()));
         }
-        if (prefix.isEmpty() || (naming == Naming.WHOLE && isInside(name, prefix))) {
+        if (prefix.isEmpty()) {
             return name;
         }
         return prefix.concat(name.has(0, separator) && !doublesSeparator ? name.slice(1, name.size()) : name);

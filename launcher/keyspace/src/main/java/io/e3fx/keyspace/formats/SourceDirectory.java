@@ -6,53 +6,63 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
- * The directory that a file's full names come from, and that the destination of an import replaces. A file does not say
- * whether its names are full, so this is a proposal that the user can change. Immutable.
+ * The directory in a file's names that the destination of an import replaces. It is never inferred from the file's
+ * layout, because the export of a directory looks like the export of a cluster that has only that directory. Immutable.
  *
- * @param prefix the directory and its separator; empty if the destination goes before each name
+ * @param prefix the directory and its separator. It is the destination if the names inside that stay as they are, and
+ *     empty if the destination goes before each name.
  * @param choices the prefixes that the user can select, outermost first
+ * @param extent the prefix of the keys that the file is compared with if there is no destination
  */
-public record SourceDirectory(Bytes prefix, List<Bytes> choices) {
+public record SourceDirectory(Bytes prefix, List<Bytes> choices, Bytes extent) {
 
-    public static final SourceDirectory NONE = new SourceDirectory(Bytes.EMPTY, List.of());
+    public static final SourceDirectory NONE = new SourceDirectory(Bytes.EMPTY, List.of(), Bytes.EMPTY);
 
     private static final int MAX_CHOICES = 32;
 
     /**
      * What is known apart from the file's content.
      *
-     * @param exportedWith present if the app remembers exporting the file
+     * @param exported present if the app remembers exporting the file with full names: the prefix of the exported
+     *     directory, or an empty one if that was not recorded
      * @param selected the prefix that the user has selected
      */
-    public record Hints(Optional<KeyNames> exportedWith, Optional<Bytes> selected) {}
+    public record Hints(Optional<Bytes> exported, Optional<Bytes> selected) {}
 
     public SourceDirectory {
         choices = List.copyOf(choices);
     }
 
-    /** Finds the directory, if the options ask for that. The destination is a prefix. */
+    /** Returns what the destination, which is a prefix, replaces. Without hints, only a dump's keys can keep their names. */
     public static SourceDirectory of(
             FileContents file, Iterable<FileEntry> entries, Bytes destination, char separator, ReadOptions options) {
-        if (options.sourceHints().isEmpty() || file.naming() == Naming.WHOLE) {
-            return NONE;
+        boolean isDump = file.naming() == Naming.WHOLE;
+        Bytes kept = isDump ? destination : Bytes.EMPTY;
+        if (options.sourceHints().isEmpty()) {
+            return new SourceDirectory(kept, List.of(), Bytes.EMPTY);
         }
         Hints hints = options.sourceHints().get();
         List<Bytes> shared = directories(commonStart(entries, separator), separator);
-        if (shared.isEmpty()) {
-            return NONE;
-        }
-        Bytes proposed = propose(file, shared, destination, separator, hints);
+        Bytes innermost = shared.isEmpty() ? Bytes.EMPTY : shared.getLast();
+        Bytes extent = hints.exported().filter(shared::contains).orElse(innermost);
         if (isRoot(destination)) {
-            return new SourceDirectory(proposed, List.of());
+            return new SourceDirectory(kept, List.of(), extent);
+        }
+        // A name inside the destination starts with a separator exactly if the destination does.
+        boolean areFullNames =
+                destination.has(0, separator) || isDump || hints.exported().isPresent();
+        boolean keepsNames = areFullNames && isAnyInside(entries, destination, separator);
+        List<Bytes> choices = new ArrayList<>(shared);
+        if (keepsNames && !shared.contains(destination)) {
+            choices.add(destination);
         }
         Bytes prefix = hints.selected()
-                .filter(selected -> selected.isEmpty() || shared.contains(selected))
-                .orElse(proposed);
-        return new SourceDirectory(prefix, shared);
+                .filter(selected -> selected.isEmpty() || choices.contains(selected))
+                .or(() -> hints.exported().flatMap(exported -> remembered(exported, shared, destination)))
+                .orElse(keepsNames ? destination : Bytes.EMPTY);
+        return new SourceDirectory(prefix, choices, extent);
     }
 
     /** Whether the prefix is empty or only a separator. Full names are kept there. */
@@ -60,50 +70,23 @@ public record SourceDirectory(Bytes prefix, List<Bytes> choices) {
         return destination.size() <= 1;
     }
 
-    private static Bytes propose(
-            FileContents file, List<Bytes> shared, Bytes destination, char separator, Hints hints) {
-        // An export starts a relative name with two separators if the key has an empty segment there.
-        boolean isAbsolute =
-                shared.getFirst().has(0, separator) && !shared.getFirst().has(1, separator);
-        boolean isInside = shared.contains(destination);
-        if (isAbsolute && isInside) {
-            return destination;
+    /** Absent if all names are inside the destination already, or if the file now has names outside its directory. */
+    private static Optional<Bytes> remembered(Bytes exported, List<Bytes> shared, Bytes destination) {
+        if (shared.contains(destination)) {
+            return Optional.empty();
         }
-        Bytes top = Bytes.of(file.lastTopDirectory() + separator);
-        boolean hasExportLayout = shared.contains(top) || file.naming() == Naming.FLAT;
-        boolean hasFullNames = hints.exportedWith().map(KeyNames.FULL::equals).orElse(isAbsolute || isInside);
-        if (!hasExportLayout || !hasFullNames) {
-            return Bytes.EMPTY;
-        }
-        if (isInside) {
-            return destination;
-        }
-        if (shared.contains(top)) {
-            return top;
-        }
-        if (isRoot(destination)) {
-            return shared.getLast();
-        }
-        // A flat file shows neither that it is an export, nor of which directory. Replacing too much of its names
-        // would overwrite unrelated keys.
-        if (hints.exportedWith().isEmpty()) {
-            return Bytes.EMPTY;
-        }
-        return shared.stream()
-                .filter(directory -> differInOneSegment(directory, destination, separator))
-                .findFirst()
-                .orElse(shared.getFirst());
+        return isRoot(exported)
+                ? Optional.of(Bytes.EMPTY)
+                : Optional.of(exported).filter(shared::contains);
     }
 
-    private static boolean differInOneSegment(Bytes one, Bytes other, char separator) {
-        String boundary = Pattern.quote(String.valueOf(separator));
-        String[] left = one.toString().split(boundary, -1);
-        String[] right = other.toString().split(boundary, -1);
-        return left.length == right.length
-                && IntStream.range(0, left.length)
-                                .filter(i -> !left[i].equals(right[i]))
-                                .count()
-                        == 1;
+    private static boolean isAnyInside(Iterable<FileEntry> entries, Bytes directory, char separator) {
+        for (FileEntry entry : entries) {
+            if (Placement.isInside(entry.name(), directory, separator)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The longest start of all names. A key with the name of the others' directory counts as inside it. */

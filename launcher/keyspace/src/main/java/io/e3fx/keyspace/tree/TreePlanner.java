@@ -208,7 +208,7 @@ public final class TreePlanner {
         if (!directory.isBlank()) {
             return withDestination(found, naming.top(naming.prefix(directory)), mayOmit, files);
         }
-        Bytes source = found.fileTraits().source().prefix();
+        Bytes source = found.fileTraits().source().extent();
         TreePath top = naming.top(naming.hasTextPaths() ? naming.prefix(source.text()) : source);
         return withDestination(found, top, mayOmit.or(key -> key.bytes().equals(top.bytes())), files);
     }

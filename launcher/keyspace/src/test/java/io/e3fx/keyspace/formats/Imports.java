@@ -16,20 +16,22 @@ final class Imports {
 
     /** Returns the keys and values, after checking that the app and the command agree. */
     static Map<Bytes, Bytes> of(Path file, String directory, char separator) throws InvalidFileException {
+        return of(file, directory, separator, ReadOptions.DEFAULT);
+    }
+
+    static Map<Bytes, Bytes> of(Path file, String directory, char separator, ReadOptions options)
+            throws InvalidFileException {
         Map<Bytes, Bytes> command = new TreeMap<>();
-        try (SpooledFile keys = new SpooledFile(file, directory, separator)) {
+        try (SpooledFile keys = new SpooledFile(file, directory, separator, options)) {
             add(keys.entries(Instant.EPOCH).toList(), command);
         }
         KeyNaming naming = new KeyNaming(false, separator);
         Bytes prefix = naming.prefix(directory);
+        FileContents contents = KeyFiles.read(file, separator);
+        SourceDirectory source = SourceDirectory.of(contents, contents.entries(), prefix, separator, options);
         Map<Bytes, Bytes> app = new TreeMap<>();
         add(
-                naming.wanted(
-                                KeyFiles.read(file, separator),
-                                SourceDirectory.NONE,
-                                prefix,
-                                naming.top(prefix),
-                                Instant.EPOCH)
+                naming.wanted(contents, source, prefix, naming.top(prefix), Instant.EPOCH)
                         .subtree()
                         .entries(),
                 app);

@@ -18,8 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SourceDirectoryTest {
     private static final ReadOptions RECEIVED =
             ReadOptions.DEFAULT.replacingSource(new SourceDirectory.Hints(Optional.empty(), Optional.empty()));
-    private static final ReadOptions REMEMBERED = ReadOptions.DEFAULT.replacingSource(
-            new SourceDirectory.Hints(Optional.of(KeyNames.FULL), Optional.empty()));
 
     @TempDir
     private Path folder;
@@ -39,8 +37,9 @@ class SourceDirectoryTest {
             throws Exception {
         List<String> original = Stream.of(names.split(" ")).map(from::concat).toList();
         List<String> moved = Stream.of(names.split(" ")).map(to::concat).toList();
+        ReadOptions remembered = remembering(from + separator);
         for (FileFormat format : Stream.of(FileFormat.values())
-                .filter(FileFormat::offersFullNames)
+                .filter(one -> one.writesFullNames(KeyNames.FULL))
                 .toList()) {
             Path file = folder.resolve("keys." + format.extension());
             try (ExportSource source = ExportSource.below(Bytes.of(from + separator), separator)) {
@@ -58,12 +57,10 @@ class SourceDirectoryTest {
             assertThat(List.of(
                             keys(file, "", separator, ReadOptions.DEFAULT),
                             keys(file, "", separator, RECEIVED),
-                            keys(file, from, separator, RECEIVED)))
+                            keys(file, from, separator, remembered)))
                     .as("%s", format)
                     .allMatch(original::equals);
-            assertThat(keys(file, to, separator, from.startsWith("/") && format.isTree() ? RECEIVED : REMEMBERED))
-                    .as("%s", format)
-                    .isEqualTo(moved);
+            assertThat(keys(file, to, separator, remembered)).as("%s", format).isEqualTo(moved);
         }
     }
 
@@ -75,16 +72,42 @@ class SourceDirectoryTest {
                 "a.yaml | db: {host: 1} | app | app/db/host",
                 "a.yaml | /db/host: 1 | /app | /app/db/host",
                 "a.yaml | /db: {host: 1} | / | /db/host",
-                "a.yaml | /env/staging: {host: 1} | /live | /live/host",
+                "a.yaml | /env/staging: {host: 1} | /live | /live/env/staging/host",
+                "a.yaml | {/app/x: 1, /web/x: 1} | /app | /app/web/x /app/x",
+                "a.yaml | /apple/x: 1 | /app | /app/apple/x",
+                "a.env | /app/x=1 | /app | /app/x",
                 "a.json | {\"//db/host\": 1} | /app | /app//db/host",
                 "a.json | {\"/a/x\": 1, \"/b/x\": 1} | /app | /app/a/x /app/b/x",
                 "a.json | {\"/a\": 1, \"/a/x\": 1} | /app | /app/a /app/a/x",
                 "a.json | {\"/db/host\": 1, \"/db/port\": 1} | /app | /app/db/host /app/db/port"
             })
-    void replacesOnlyWhatLooksLikeAnExportedDirectory(String name, String text, String destination, String expected)
+    void infersNoDirectoryFromAReceivedFile(String name, String text, String destination, String expected)
             throws Exception {
         assertThat(keys(Files.writeString(folder.resolve(name), text), destination, '/', RECEIVED))
                 .containsExactly(expected.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "/apps/pay/ | /apps/pay/x: 1 | /apps | /apps/pay/x",
+                "/app/ | {/app/db/x: 1, /app/y: 1} | /app/db | /app/db/db/x /app/db/y",
+                "/app/ | {/app/x: 1, /web/x: 1} | /live | /live/app/x /live/web/x",
+                "/ | /app/x: 1 | /live | /live/app/x",
+                "/ | {/x: 1, /copy/x: 1} | /copy | /copy/copy/x /copy/x",
+                "'' | /app/x: 1 | /live | /live/app/x",
+                "'' | app/x: 1 | app | app/x"
+            })
+    void replacesNoMoreThanTheRememberedDirectory(String exported, String yaml, String destination, String expected)
+            throws Exception {
+        assertThat(keys(Files.writeString(folder.resolve("a.yaml"), yaml), destination, '/', remembering(exported)))
+                .containsExactly(expected.split(" "));
+    }
+
+    private static ReadOptions remembering(String prefix) {
+        return ReadOptions.DEFAULT.replacingSource(
+                new SourceDirectory.Hints(Optional.of(Bytes.of(prefix)), Optional.empty()));
     }
 
     private static List<String> keys(Path file, String destination, char separator, ReadOptions options)

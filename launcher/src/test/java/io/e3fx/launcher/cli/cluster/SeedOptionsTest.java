@@ -7,8 +7,12 @@ import io.e3fx.keyspace.formats.SpooledFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class SeedOptionsTest {
@@ -21,6 +25,29 @@ class SeedOptionsTest {
                     .containsExactly("/app/a");
         }
         assertThatThrownBy(() -> read("--seed-prefix=/")).hasMessageContaining("needs --seed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'/app: {a: 1, b: 2}', /app, /app/app/a, 1",
+        "'app: {a: 1}', app/, app/app/a, 1",
+        "'/apple: {a: 1}', /app, /app/apple/a, 0",
+        "'{/app/a: 1, /web/a: 2}', /app, /app/app/a, 0",
+        "'/app: {a: 1}', /, /app/a, 0"
+    })
+    void warnsIfEveryNameStartsWithThePrefix(String yaml, String prefix, String key, int count, @TempDir Path folder)
+            throws Exception {
+        Path file = Files.writeString(folder.resolve("app.yaml"), yaml);
+        List<String> warnings = new ArrayList<>();
+        try (SpooledFile keys = CommandLine.populateCommand(
+                        new ClusterOptions(), "--seed=" + file, "--seed-prefix=" + prefix)
+                .readSeed(warnings::add)
+                .orElseThrow()) {
+            assertThat(keys.entries(Instant.EPOCH))
+                    .map(entry -> entry.key().bytes().text())
+                    .startsWith(key);
+        }
+        assertThat(warnings).hasSize(count).allMatch(warning -> warning.contains(key));
     }
 
     @Test

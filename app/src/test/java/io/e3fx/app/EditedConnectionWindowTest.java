@@ -65,8 +65,10 @@ class EditedConnectionWindowTest extends EditorWindow {
     void readOnlyCoversTheOtherKeyspaceAndOtherUsers() {
         driver.robot()
                 .interact(() -> wiring.window()
-                        .open(access(ApiVersion.V3)
-                                .withCredentials(new Credentials("ada", "secret"), Accounts.UNKNOWN)));
+                        .open(
+                                driver.workspace().cluster(),
+                                access(ApiVersion.V3)
+                                        .withCredentials(new Credentials("ada", "secret"), Accounts.UNKNOWN)));
 
         edit(this::toggleReadOnly);
         driver.choose(AppCommand.OTHER_API);
@@ -160,6 +162,7 @@ class EditedConnectionWindowTest extends EditorWindow {
         assertThat(driver.workspace()).isSameAs(page);
 
         chooseOnHome("Delete");
+        select(1);
         restart(() -> {});
 
         driver.expect("both protections", () -> driver.isUsable("#production-mark") && driver.isUsable("#read-only"));

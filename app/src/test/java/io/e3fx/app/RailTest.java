@@ -119,7 +119,10 @@ class RailTest extends KitWindow {
         driver.open("access");
         driver.robot()
                 .interact(() -> wiring.window()
-                        .reopen(driver.workspace().cluster().session().access(), AccountsTool.OPEN));
+                        .reopen(
+                                driver.workspace().cluster(),
+                                driver.workspace().cluster().session().access(),
+                                AccountsTool.OPEN));
         driver.requireLive(ApiVersion.V3);
         driver.open("changes");
         driver.reveal("/k10");

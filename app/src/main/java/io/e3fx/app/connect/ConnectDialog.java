@@ -14,7 +14,6 @@ import io.e3fx.client.transport.Environment;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
@@ -88,15 +87,11 @@ public final class ConnectDialog extends RequestDialog {
         scope().onChange(this::update, model.resultProperty(), model.phaseProperty(), model.fieldErrorProperty());
     }
 
-    /**
-     * Offers saved connections as a starting point.
-     *
-     * @param onSelected receives the connection that the user selects
-     */
-    public void offer(List<Connection> connections, Consumer<Connection> onSelected) {
+    /** Offers saved connections as a starting point. It is usually for another cluster, so it has no passwords. */
+    public void offer(List<Connection> connections) {
         Menu saved = new Menu(texts.get("connection.choose"));
         for (Connection connection : connections) {
-            saved.getItems().add(Nodes.menuItem(connection.name(), () -> onSelected.accept(connection)));
+            saved.getItems().add(Nodes.menuItem(connection.name(), () -> fill(connection.withoutPasswords())));
         }
         if (!connections.isEmpty()) {
             fields.offer(saved);
@@ -104,7 +99,7 @@ public final class ConnectDialog extends RequestDialog {
     }
 
     /** Copies the settings of a saved connection. A name that has been entered stays. */
-    public void fill(Connection connection) {
+    void fill(Connection connection) {
         String entered = fields.connection().name();
         fields.show(entered.isEmpty() ? connection : connection.named(entered));
     }

@@ -48,6 +48,7 @@ final class ConnectFields extends VBox {
     private final CheckBox keychain = new CheckBox();
     private final TextField user = new TextField();
     private final PasswordField password = new PasswordField();
+    private final KnownPassword knownPassword = new KnownPassword(password);
     private final PathField ca;
     private final PathField certificate;
     private final PathField key;
@@ -109,6 +110,13 @@ final class ConnectFields extends VBox {
         addSections(saved);
         getChildren().addAll(sections, pastedNotes);
         address.setId("address");
+        // The TLS settings decide whether an address without a scheme uses https.
+        List.of(address, user, ssh, command, ca.textField(), certificate.textField(), key.textField(), serverName)
+                .forEach(input -> input.textProperty()
+                        .subscribe((_, _) -> knownPassword.follow(connection().form())));
+        skipTlsVerify
+                .selectedProperty()
+                .subscribe((_, _) -> knownPassword.follow(connection().form()));
     }
 
     private void addSections(Controls saved) {
@@ -206,6 +214,7 @@ final class ConnectFields extends VBox {
 
     /** Clears the password fields, so that a closed dialog does not retain passwords. */
     void clearPasswords() {
+        knownPassword.forget();
         password.clear();
         keyPassword.clear();
     }
@@ -291,6 +300,7 @@ final class ConnectFields extends VBox {
                 ConnectionOption.PASSWORD,
                 password);
         if (options.containsKey(ConnectionOption.ENDPOINTS) || PastedScript.isCommand(address.getText())) {
+            knownPassword.forget();
             inputs.values().forEach(TextField::clear);
             List.of(keyPassword, metrics).forEach(TextField::clear);
             skipTlsVerify.setSelected(false);
@@ -307,6 +317,7 @@ final class ConnectFields extends VBox {
     void show(Connection connection) {
         ConnectForm form = connection.form();
         showNotes(List.of());
+        knownPassword.forget();
         name.setText(connection.name());
         group.setText(connection.group());
         kind.setValue(connection.kind());
@@ -320,7 +331,6 @@ final class ConnectFields extends VBox {
         command.setText(form.command());
         metrics.setText(form.metrics());
         location.setValue(form.files().location());
-        password.setText(form.password());
         ca.textField().setText(form.files().ca());
         certificate.textField().setText(form.files().certificate());
         key.textField().setText(form.files().key());
@@ -331,6 +341,7 @@ final class ConnectFields extends VBox {
         start.setText(form.start());
         separator.setValue(form.separator());
         readOnly.setSelected(form.cautions().contains(WriteCaution.READ_ONLY));
+        knownPassword.show(form);
     }
 
     /** Builds a connection from the current input. */

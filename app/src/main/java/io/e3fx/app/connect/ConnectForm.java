@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -257,6 +258,20 @@ public record ConnectForm(
     /** Whether the forms differ at most in their passwords and safeguards. */
     public boolean connectsLike(ConnectForm other) {
         return withCautions(other.cautions).withPasswords("", "").equals(other.withPasswords("", ""));
+    }
+
+    /** Whether the forms have a client URL in common, with the same scheme and through the same tunnel. */
+    public boolean sharesAddressWith(ConnectForm other) {
+        return connectsLike(other) || !Collections.disjoint(storageKeys(), other.storageKeys());
+    }
+
+    public boolean hasUserOf(ConnectForm other) {
+        return user.strip().equals(other.user.strip());
+    }
+
+    /** Whether this form may get the other's password without asking: it has that user, and one of those addresses. */
+    public boolean mayReusePasswordOf(ConnectForm other) {
+        return hasUserOf(other) && sharesAddressWith(other);
     }
 
     /** Whether the form has a user name but no password. */

@@ -1,6 +1,8 @@
 package io.e3fx.app.connect;
 
+import io.e3fx.client.Credentials;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,10 +15,22 @@ import java.util.stream.Stream;
  * the same private key, share an entry. Immutable.
  *
  * @param stored the passwords to store, by entry
- * @param deleted the entries that no saved connection uses any more
+ * @param deleted the entries that no saved connection uses any more, or whose password the user has removed
  * @param moved the new name of each deleted entry whose password is still needed
  */
 public record KeychainEdit(Map<String, String> stored, Set<String> deleted, Map<String, String> moved) {
+
+    public static final KeychainEdit NONE = new KeychainEdit(Map.of(), Set.of(), Map.of());
+
+    /** Stores the accepted password of a tab that uses the keychain, if a saved connection has that entry. */
+    public static KeychainEdit replacing(Connection tab, Credentials accepted, List<Connection> saved) {
+        ConnectForm signedIn = tab.form().withLogin(accepted.user(), "");
+        return userEntry(tab.form().hasUserOf(signedIn) ? tab.form() : signedIn)
+                .filter(_ -> tab.secrets() == Connection.Secrets.KEYCHAIN)
+                .filter(entry -> entries(saved).anyMatch(entry::equals))
+                .map(entry -> new KeychainEdit(Map.of(entry, accepted.password()), Set.of(), Map.of()))
+                .orElse(NONE);
+    }
 
     /** Stores passwords again that were deleted, except in entries that other connections have used since. */
     public static KeychainEdit restoring(Map<String, String> passwords, List<Connection> others) {
@@ -36,22 +50,29 @@ public record KeychainEdit(Map<String, String> stored, Set<String> deleted, Map<
 
     /**
      * Also stores the passwords that were typed for a connection. A password that was not typed again follows an edit
-     * of the addresses or of the key's path, but not of the user.
+     * of the key's path, and an edit that {@linkplain ConnectForm#mayReusePasswordOf may reuse} it.
      *
-     * @param old the connection before the edit
+     * @param old the connection before the edit, with the user's password if the dialog showed it
      */
     public KeychainEdit saving(Optional<Connection> old, Connection saved) {
         Map<String, String> typed = new HashMap<>();
         Map<String, String> renamed = new HashMap<>();
+        Set<String> unwanted = new HashSet<>(deleted);
         if (saved.secrets() == Connection.Secrets.KEYCHAIN) {
             ConnectForm form = saved.form();
             Optional<ConnectForm> oldForm = old.filter(was -> was.secrets() == Connection.Secrets.KEYCHAIN)
                     .map(Connection::form);
             userEntry(form).ifPresent(entry -> {
                 typed.put(entry, form.password());
-                oldForm.filter(was -> was.user().equals(form.user()))
-                        .flatMap(KeychainEdit::userEntry)
-                        .ifPresent(from -> renamed.put(from, entry));
+                Optional<ConnectForm> owner = oldForm.filter(form::mayReusePasswordOf);
+                boolean isRemoved = form.lacksPassword()
+                        && owner.isPresent()
+                        && !owner.get().lacksPassword();
+                if (isRemoved) {
+                    unwanted.add(entry);
+                } else {
+                    owner.flatMap(KeychainEdit::userEntry).ifPresent(from -> renamed.put(from, entry));
+                }
             });
             keyEntry(form).ifPresent(entry -> {
                 typed.put(entry, form.files().password());
@@ -60,7 +81,7 @@ public record KeychainEdit(Map<String, String> stored, Set<String> deleted, Map<
         }
         typed.values().removeIf(String::isEmpty);
         renamed.keySet().retainAll(deleted);
-        return new KeychainEdit(Map.copyOf(typed), deleted, Map.copyOf(renamed));
+        return new KeychainEdit(Map.copyOf(typed), Set.copyOf(unwanted), Map.copyOf(renamed));
     }
 
     /** Drops the deletion of entries that these connections use, for an edit that is applied late. */

@@ -10,7 +10,10 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.stage.Window;
 
-/** The services that the window provides to its pages. Confined to the FX thread. */
+/**
+ * The services that the window provides to its pages. A page names itself, because another tab may have been selected
+ * while it waited. Nothing happens for a page that has been closed. Confined to the FX thread.
+ */
 public interface PageHost {
 
     /** Shows a message for a few seconds. */
@@ -32,19 +35,19 @@ public interface PageHost {
     void copy(String text, String what);
 
     /** Opens the page's cluster as another user, in a separate tab. */
-    void open(ConnectionSettings access);
+    void open(ShownCluster page, ConnectionSettings access);
 
     /** Reconnects the page's tab with the credentials of the user who has just signed in, then runs the command. */
-    void reopen(ConnectionSettings access, AppCommand then);
+    void reopen(ShownCluster page, ConnectionSettings access, AppCommand then);
 
-    /** Reconnects the selected tab's hidden keyspace with these credentials, if it is open. */
-    void signInToOtherApi(Credentials login);
+    /** Reconnects the other keyspace of the page's tab with these credentials, if it is open. */
+    void signInToOtherApi(ShownCluster page, Credentials login);
 
-    /** Replaces all pages of the selected tab with pages for whichever cluster responds at these addresses. */
-    void showOtherCluster(ConnectionSettings access);
+    /** Replaces all pages of the page's tab with pages for whichever cluster responds at these addresses. */
+    void showOtherCluster(ShownCluster page, ConnectionSettings access);
 
-    /** Opens the connection settings of the selected tab, and applies them in that tab. A local cluster has none. */
-    void editConnection();
+    /** Opens the connection settings of the page's tab, and applies them in that tab. A local cluster has none. */
+    void editConnection(ShownCluster page);
 
     /** Starts the local cluster of the selected tab. */
     void startLocalCluster();

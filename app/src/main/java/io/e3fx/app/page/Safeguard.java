@@ -51,8 +51,10 @@ public final class Safeguard {
     private final HBox chips;
     private final Availability availability;
     private final BooleanProperty isReadOnly = new SimpleBooleanProperty();
+    private final BooleanProperty isUnlocked = new SimpleBooleanProperty();
     private final ReadOnlyBooleanWrapper isProduction = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper isMarked = new ReadOnlyBooleanWrapper();
+    private Runnable lock = () -> {};
     private Optional<String> doubt = Optional.empty();
 
     public Safeguard(ShownCluster cluster, Availability availability, PageContext context, PageHost host) {
@@ -69,13 +71,15 @@ public final class Safeguard {
     }
 
     /**
-     * Registers the {@code ALLOW_CHANGES} and {@code PROTECT_KEYS} commands. The badges from {@code chips()} offer the
+     * Registers the commands that lift and restore a protection. The badges from {@code chips()} offer the
      * same actions.
      */
     public void register(CommandTable commands) {
         commands.on(AppCommand.ALLOW_CHANGES, this::allow)
+                .on(AppCommand.MAKE_READ_ONLY, () -> lock.run())
                 .on(AppCommand.PROTECT_KEYS, cluster.kubernetesGuard()::reinstate);
         commands.offerWhen(AppCommand.ALLOW_CHANGES, isReadOnly.or(isGuardIn(KubernetesGuard.State.GUARDING)));
+        commands.offerWhen(AppCommand.MAKE_READ_ONLY, isUnlocked);
         commands.offerWhen(AppCommand.PROTECT_KEYS, isGuardIn(KubernetesGuard.State.LIFTED));
     }
 
@@ -112,9 +116,15 @@ public final class Safeguard {
         isProduction.set(isMarkedNow || doubt.isPresent());
     }
 
-    /** Applies the safeguards of an edited connection. */
+    /** Sets the action that makes all pages of the tab read-only again. */
+    public void setOnLock(Runnable action) {
+        lock = action;
+    }
+
+    /** Applies the connection's safeguards, which ends the effect of Allow changes on a read-only one. */
     public void setCautions(Set<WriteCaution> cautions) {
         cluster.session().setCautions(cautions);
+        isUnlocked.set(false);
         availability.update();
     }
 
@@ -263,6 +273,7 @@ public final class Safeguard {
     private void allow() {
         if (isReadOnly.get()) {
             cluster.session().writeRule().allow();
+            isUnlocked.set(true);
             availability.update();
             host.toast(text("readOnly.allowed"));
         } else {
@@ -284,6 +295,7 @@ public final class Safeguard {
         Node unverified = chip("unchecked", Icon.WARNING, "unchecked.title", "unchecked.sentence");
         Nodes.show(unverified, cluster.session().access().isUnverified());
         Button allow = action("allow-writing", Icon.EDIT, AppCommand.ALLOW_CHANGES.textKey(), this::allow);
+        Button forbid = action("forbid-writing", Icon.BOOK, AppCommand.MAKE_READ_ONLY.textKey(), () -> lock.run());
         Button lift = action("lift-guard", Icon.EDIT, "readOnly.lift", this::allow);
         Button protect = action(
                 "reinstate-guard", Icon.CHECK, AppCommand.PROTECT_KEYS.textKey(), cluster.kubernetesGuard()::reinstate);
@@ -302,6 +314,14 @@ public final class Safeguard {
                         isGuardIn(KubernetesGuard.State.LIFTED)),
                 Nodes.shownWhen(
                         chip("read-only", Icon.BOOK, "readOnly.title", "readOnly.READ_ONLY", allow), isReadOnly),
+                Nodes.shownWhen(
+                        chip(
+                                "changes-allowed",
+                                Icon.EDIT,
+                                "readOnly.unlocked.title",
+                                "readOnly.unlocked.sentence",
+                                forbid),
+                        isUnlocked),
                 unverified,
                 Nodes.shownWhen(chip("production-mark", Icon.ERROR, "production.mark", "production.effect"), isMarked));
     }

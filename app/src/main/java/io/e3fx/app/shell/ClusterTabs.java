@@ -18,6 +18,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.recovery.Backup;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -39,12 +40,13 @@ final class ClusterTabs implements AutoCloseable {
      * The identity of a tab.
      *
      * @param key identifies the cluster
-     * @param connection what the tab was opened with, or has followed since; empty for local clusters and snapshots
+     * @param remote empty for local clusters and snapshots
      */
-    private record Place(Object key, Optional<Connection> connection) {}
+    private record Place(Object key, Optional<RemoteTab> remote) {}
 
     private final TabPane pane = new TabPane();
     private final ObjectProperty<Integer> liveCount = new SimpleObjectProperty<>(0);
+    private final List<Runnable> remoteListeners = new ArrayList<>();
     private final Tab welcome;
     private final RunningTasks runningTasks;
     private final Texts texts;
@@ -163,19 +165,39 @@ final class ClusterTabs implements AutoCloseable {
 
     /** Returns the connection of a remote cluster's tab, as it was entered. */
     static Optional<Connection> connection(Tab tab) {
-        return tab.getUserData() instanceof Place place ? place.connection() : Optional.empty();
+        return remote(tab).map(RemoteTab::connection);
     }
 
-    /** Replaces the connection of a tab, and shows its colour and the title. */
-    void setConnection(Tab tab, Connection connection, String title) {
-        tab.setUserData(new Place(pages(tab).orElseThrow().access().identity(), Optional.of(connection)));
+    /** Returns the state of a remote cluster's tab, with the keyspace and the user that it shows now. */
+    static Optional<RemoteTab> remote(Tab tab) {
+        return tab.getUserData() instanceof Place place
+                ? place.remote()
+                        .map(state -> state.showing(pages(tab).orElseThrow().access()))
+                : Optional.empty();
+    }
+
+    /** Replaces the state of a tab, and shows its colour and the title. */
+    void setRemote(Tab tab, RemoteTab state, String title) {
+        tab.setUserData(new Place(state.access().identity(), Optional.of(state)));
         tab.setText(title);
         mark(tab);
+        remoteListeners.forEach(Runnable::run);
     }
 
-    /** Runs the action when a tab is opened or closed, or another page is shown. */
+    /** Runs the action when a tab is opened, closed or gets a new state, or another page is shown. */
     Subscription onChange(Runnable action) {
-        return pane.getTabs().subscribe(action).and(workspaceProperty().subscribe((_, _) -> action.run()));
+        remoteListeners.add(action);
+        return pane.getTabs()
+                .subscribe(action)
+                .and(workspaceProperty().subscribe((_, _) -> action.run()))
+                .and(() -> remoteListeners.remove(action));
+    }
+
+    /** Returns the tab that has this page; empty if the page has been closed or replaced. */
+    Optional<Tab> tabOf(ShownCluster cluster) {
+        return pane.getTabs().stream()
+                .filter(tab -> page(tab, cluster).isPresent())
+                .findFirst();
     }
 
     /** Marks each tab whose cluster has an alarm or an outage. */
@@ -197,8 +219,8 @@ final class ClusterTabs implements AutoCloseable {
     }
 
     /** Adds a tab without selecting it. */
-    Tab open(String title, ClusterPages pages, Optional<Connection> connection) {
-        return add(title, new Place(pages.access().identity(), connection), pages);
+    Tab open(int position, String title, ClusterPages pages, Optional<RemoteTab> state) {
+        return add(position, title, new Place(pages.access().identity(), state), pages);
     }
 
     /** Selects the tab and, within it, this keyspace. */
@@ -207,11 +229,16 @@ final class ClusterTabs implements AutoCloseable {
         pane.getSelectionModel().select(tab);
     }
 
-    /** Selects a local cluster's tab, or opens one, which no address or title can be mistaken for. */
+    /** Selects a local cluster's tab, or opens one. */
     void openLocal(String title, LocalViewModel cluster, Supplier<Node> content) {
-        pane.getSelectionModel()
-                .select(withKey(cluster)
-                        .orElseGet(() -> add(title, new Place(cluster, Optional.empty()), content.get())));
+        pane.getSelectionModel().select(addLocal(title, cluster, content));
+    }
+
+    /** Returns a local cluster's tab, or adds one, which no address or title can be mistaken for. */
+    Tab addLocal(String title, LocalViewModel cluster, Supplier<Node> content) {
+        return withKey(cluster)
+                .orElseGet(
+                        () -> add(pane.getTabs().size(), title, new Place(cluster, Optional.empty()), content.get()));
     }
 
     /** The cluster's tab, if it has only a {@link StartView} and no pages. */
@@ -219,7 +246,7 @@ final class ClusterTabs implements AutoCloseable {
         return withKey(cluster).filter(tab -> tab.getContent() instanceof StartView);
     }
 
-    private Tab add(String title, Place place, Node content) {
+    private Tab add(int position, String title, Place place, Node content) {
         Tab tab = new Tab(title, content);
         tab.setOnCloseRequest(request -> {
             request.consume();
@@ -227,7 +254,7 @@ final class ClusterTabs implements AutoCloseable {
         });
         tab.setUserData(place);
         showTotal(tab);
-        pane.getTabs().add(tab);
+        pane.getTabs().add(position, tab);
         return tab;
     }
 
@@ -264,14 +291,13 @@ final class ClusterTabs implements AutoCloseable {
         });
     }
 
-    /** Replaces all pages of the tab that is shown. A tab that is named after its first address is renamed. */
-    void renewSelected(ConnectionSettings access, Supplier<ClusterPages> pages) {
-        Tab tab = pane.getSelectionModel().getSelectedItem();
+    /** Replaces all pages of the tab. A tab that is named after its first address is renamed. */
+    void renew(Tab tab, ConnectionSettings access, Supplier<ClusterPages> pages) {
         if (tab.getText().equals(pages(tab).orElseThrow().access().title())) {
             tab.setText(access.title());
         }
         if (access.localId().isEmpty()) {
-            tab.setUserData(new Place(access.identity(), ((Place) tab.getUserData()).connection()));
+            tab.setUserData(new Place(access.identity(), remote(tab)));
         }
         closeContent(tab);
         tab.setContent(pages.get());
@@ -308,8 +334,7 @@ final class ClusterTabs implements AutoCloseable {
     private void mark(Tab tab) {
         boolean isSnapshot =
                 pages(tab).filter(pages -> pages.shown().isSnapshot()).isPresent();
-        Node icon = ((Place) tab.getUserData())
-                .connection()
+        Node icon = connection(tab)
                 .map(Connection::colour)
                 .filter(colour -> colour != Connection.Colour.NONE)
                 .<Node>map(ConnectionsView::mark)

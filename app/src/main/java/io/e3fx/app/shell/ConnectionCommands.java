@@ -9,9 +9,11 @@ import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.connect.KeychainEdit;
 import io.e3fx.app.connect.KeychainPasswords;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.app.page.PageHost;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ShownErrors;
+import io.e3fx.app.shell.ConnectionOpener.Request;
+import io.e3fx.app.shell.ConnectionOpener.Target;
+import io.e3fx.app.shell.settings.OpenCluster;
 import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.SavePrompt;
@@ -37,10 +39,10 @@ import javafx.stage.FileChooser;
 /** The commands that open, save, import and export connections. Confined to the FX thread. */
 final class ConnectionCommands implements WelcomePage.Connecting {
 
-    private final PageHost host;
+    private final MainWindow host;
     private final SettingsStore settingsStore;
     private final PageContext context;
-    private final BiConsumer<ConnectionSettings, Connection> show;
+    private final Target show;
     private final Predicate<Connection> selectTab;
     private final BiConsumer<Connection, Connection> onEdited;
     private final Tunnels tunnels;
@@ -56,11 +58,11 @@ final class ConnectionCommands implements WelcomePage.Connecting {
      * @param onEdited receives a saved connection before and after an edit
      */
     ConnectionCommands(
-            PageHost host,
+            MainWindow host,
             SettingsStore settingsStore,
             KeychainPasswords passwords,
             PageContext context,
-            BiConsumer<ConnectionSettings, Connection> show,
+            Target show,
             Predicate<Connection> selectTab,
             BiConsumer<Connection, Connection> onEdited) {
         this.host = host;
@@ -74,7 +76,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 host,
                 context,
                 settingsStore.connectionsProperty(),
-                extended -> dialog(nameOf(extended)).showAtAddresses(extended));
+                extended -> dialog(extended).showAtAddresses(extended));
         this.tunnels = new Tunnels(
                 ConnectPrompts.sshHandler(host::window, context.background().mailbox(), context.texts()));
         this.opener = new ConnectionOpener(
@@ -83,40 +85,42 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 tunnels,
                 passwords,
                 settingsStore.connectionsProperty(),
-                saved -> store(nameOf(saved), saved),
-                (failed, target) -> dialog(nameOf(failed), target, _ -> {}));
+                saved -> store(Optional.of(saved.withoutPasswords()), saved),
+                (failed, target) -> dialog(failed, target, _ -> {}));
     }
 
-    /** Stops all tunnels. */
+    /** Stops all attempts and tunnels. */
     void close() {
+        opener.cancelAll();
         tunnels.close();
     }
 
     void open(ConnectionSettings access) {
-        show.accept(access, Connection.of(ConnectForm.of("")));
+        show.accept(access, Connection.of(newConnection("").with(access).form()), true);
     }
 
-    private void showDetected(ConnectionSettings access, Connection connection) {
+    private void showDetected(ConnectionSettings access, Connection connection, boolean selects) {
         if (connection.api().isEmpty()) {
             settingsStore.rememberDetectedKeyspace(access);
         }
-        show.accept(access, connection);
+        show.accept(access, connection, selects);
     }
 
     @Override
     public void showOptions(String addresses) {
-        dialog(Optional.empty()).show(newConnection(addresses));
+        Connection connection = newConnection(addresses);
+        dialog(connection).show(connection);
     }
 
     @Override
     public void add() {
-        dialog(Optional.empty()).show(newConnection(""));
+        showOptions("");
     }
 
     @Override
     public void open(Connection connection) {
-        if (!isOpening(connection).getValue() && !selectTab.test(connection)) {
-            opener.open(connection, this::showDetected);
+        if (!selectTab.test(connection)) {
+            opener.open(new Request(connection, host.requests().start(), this::showDetected));
         }
     }
 
@@ -131,13 +135,27 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     }
 
     /** Passes on the connection's settings, even if its cluster does not respond. Prompts for a missing password. */
-    void prepare(Connection connection, BiConsumer<ConnectionSettings, Connection> target) {
-        opener.reopen(List.of(connection), target);
+    void prepare(Connection connection, Target target) {
+        opener.reopen(List.of(new Request(connection, () -> false, target)));
     }
 
-    /** Reopens the tabs of the previous run in order, even if their clusters do not respond. */
-    void reopen(List<Connection> pages) {
-        opener.reopen(pages, show);
+    /** Runs the action later, when the keychain can no longer give this connection a password that was removed. */
+    void whenKeychainIsCurrent(Connection connection, Runnable action) {
+        if (connection.form().lacksPassword()) {
+            keychain.submit(connection.name(), () -> KeychainEdit.NONE, _ -> action.run());
+        } else {
+            context.background().mailbox().post(action);
+        }
+    }
+
+    /** Stores a password that the tab's cluster has accepted, if the tab gets that user's password from the keychain. */
+    void updatePassword(Connection ofTab, Credentials accepted) {
+        keychain.submit(ofTab.name(), () -> KeychainEdit.replacing(ofTab, accepted, all()), _ -> {});
+    }
+
+    /** Reopens the tabs of the previous run, even if their clusters do not respond. */
+    void reopen(List<Request> tabs) {
+        opener.reopen(tabs);
     }
 
     @Override
@@ -145,24 +163,27 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         context.background()
                 .run(
                         () -> opener.withKeychain(connection),
-                        filled -> dialog(nameOf(filled)).show(filled));
+                        filled -> dialog(filled).show(filled));
     }
 
-    /** Edits the connection of an open tab. Connect and the first Save pass the new settings to {@code apply}. */
-    void editOpen(Connection ofTab, ConnectionSettings current, BiConsumer<ConnectionSettings, Connection> apply) {
+    /** Edits the connection of an open tab. Connect passes the new settings to {@code apply}. */
+    void editOpen(Connection ofTab, Target apply, Consumer<Connection> onFirstSave) {
         // A tab of another user must not overwrite it.
         Connection edited = all().stream()
                 .filter(saved -> saved.name().equals(ofTab.name()))
                 .filter(saved -> saved.form().user().equals(ofTab.form().user()))
                 .findFirst()
                 .orElseGet(() -> ofTab.named(""));
-        Consumer<Connection> onSaved = edited.name().isEmpty() ? saved -> opener.open(saved, apply) : _ -> {};
+        Consumer<Connection> onSaved = edited.name().isEmpty() ? onFirstSave : _ -> {};
+        ConnectForm known = ofTab.form();
         ConnectForm form = edited.form()
-                .withPasswords(current.credentials().map(Credentials::password).orElse(""), "");
+                .withPasswords(
+                        edited.form().mayReusePasswordOf(known) ? known.password() : "",
+                        known.files().password());
         context.background()
                 .run(
                         () -> opener.withKeychain(edited.with(form)),
-                        filled -> dialog(nameOf(filled), apply, onSaved).showAtAddresses(filled));
+                        filled -> dialog(filled, apply, onSaved).showAtAddresses(filled));
     }
 
     @Override
@@ -171,7 +192,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         Connection other = connection.named(Connections.freeName(all, connection.name()));
         store(Optional.empty(), other);
         // The copy is usually meant for another cluster, so it starts without the passwords.
-        dialog(nameOf(other)).show(other);
+        dialog(other).show(other);
     }
 
     @Override
@@ -274,12 +295,11 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         return Connection.of(ConnectForm.of(addresses, settingsStore.separator()));
     }
 
-    private ConnectDialog dialog(Optional<String> oldName) {
-        return dialog(oldName, this::showDetected, _ -> {});
+    private ConnectDialog dialog(Connection shown) {
+        return dialog(shown, this::showDetected, _ -> {});
     }
 
-    private ConnectDialog dialog(
-            Optional<String> oldName, BiConsumer<ConnectionSettings, Connection> target, Consumer<Connection> onSaved) {
+    private ConnectDialog dialog(Connection shown, Target target, Consumer<Connection> onSaved) {
         ConnectDialog dialog = new ConnectDialog(
                 host.window(),
                 context.background(),
@@ -290,35 +310,38 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 new ConnectDialog.Actions() {
                     @Override
                     public boolean isNameTaken(Connection connection) {
-                        return Connections.isNameTaken(all(), oldName, connection);
+                        return Connections.isNameTaken(all(), nameOf(shown), connection);
                     }
 
                     @Override
                     public void open(ConnectionSettings access, Connection connection) {
                         if (!connection.name().isEmpty()) {
-                            store(oldName, connection);
+                            store(Optional.of(shown), connection);
                             memberOffer.afterConnecting(connection, access);
                         }
-                        target.accept(access, connection);
+                        target.accept(access, connection, true);
                     }
 
                     @Override
                     public void save(Connection connection) {
-                        store(oldName, connection);
+                        store(Optional.of(shown), connection);
                         host.toast(text("connection.saved", connection.name()));
                         memberOffer.afterSaving(connection);
                         onSaved.accept(connection);
                     }
                 });
-        dialog.offer(all(), selected -> context.background().run(() -> opener.withKeychain(selected), dialog::fill));
+        dialog.offer(all());
         return dialog;
     }
 
-    private void store(Optional<String> oldName, Connection connection) {
+    /** Saves a connection. {@code shown} is what the user has edited, with the password that was filled in. */
+    private void store(Optional<Connection> shown, Connection connection) {
+        Optional<String> oldName = shown.flatMap(ConnectionCommands::nameOf);
+        String shownPassword = shown.map(was -> was.form().password()).orElse("");
         List<Connection> before = all();
         settingsStore.connectionsProperty().set(Connections.with(before, oldName, connection.withoutPasswords()));
-        Optional<Connection> old =
-                before.stream().filter(each -> oldName.equals(nameOf(each))).findFirst();
+        Optional<Connection> old = OpenCluster.find(oldName.orElse(connection.name()), before)
+                .map(was -> was.with(was.form().withPasswords(shownPassword, "")));
         KeychainEdit edit = KeychainEdit.between(before, all()).saving(old, connection);
         keychain.submit(connection.name(), () -> edit, _ -> {});
         old.ifPresent(was -> onEdited.accept(was, connection));

@@ -13,12 +13,14 @@ import io.e3fx.app.session.check.ConnectionCheck;
 import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ShownErrors;
+import io.e3fx.app.shell.settings.OpenCluster;
 import io.e3fx.app.ssh.TunnelException;
 import io.e3fx.app.ssh.Tunnels;
+import io.e3fx.app.ui.Dialogs;
 import io.e3fx.client.ApiVersion;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javafx.beans.binding.Bindings;
@@ -30,9 +32,25 @@ import javafx.util.Subscription;
 /** Opens connections: gets their passwords, and connects in attempts that can be cancelled. Confined to the FX thread. */
 final class ConnectionOpener {
 
+    /** Receives the result of an attempt. */
+    interface Target {
+        /** Shows the cluster. {@code selects} is true if the user still waits for it. */
+        void accept(ConnectionSettings access, Connection connection, boolean selects);
+
+        /** Called when the attempt has succeeded, failed or been cancelled. */
+        default void ended() {}
+    }
+
+    /**
+     * A connection to open.
+     *
+     * @param isAwaited whether the user {@linkplain TabRequests still waits} for it
+     */
+    record Request(Connection connection, BooleanSupplier isAwaited, Target target) {}
+
     /** Creates the dialog in which the user corrects a connection that has failed to open. */
-    interface Dialogs {
-        ConnectDialog create(Connection connection, BiConsumer<ConnectionSettings, Connection> target);
+    interface Corrections {
+        ConnectDialog create(Connection connection, Target target);
     }
 
     private enum Mode {
@@ -42,13 +60,19 @@ final class ConnectionOpener {
         RESTORE
     }
 
+    private enum Phase {
+        QUEUED,
+        GETTING_PASSWORD,
+        CONNECTING
+    }
+
     private final PageHost host;
     private final PageContext context;
     private final Tunnels tunnels;
     private final ObservableValue<List<Connection>> saved;
     private final Consumer<Connection> store;
-    private final Dialogs dialogs;
     private final KeychainPasswords passwords;
+    private final Corrections dialogs;
     private final ObservableList<Attempt> attempts = FXCollections.observableArrayList();
 
     /**
@@ -63,7 +87,7 @@ final class ConnectionOpener {
             KeychainPasswords passwords,
             ObservableValue<List<Connection>> saved,
             Consumer<Connection> store,
-            Dialogs dialogs) {
+            Corrections dialogs) {
         this.host = host;
         this.context = context;
         this.tunnels = tunnels;
@@ -72,20 +96,53 @@ final class ConnectionOpener {
         this.store = store;
         this.dialogs = dialogs;
         // A connection that was edited or deleted meanwhile must not open with its old settings.
-        saved.subscribe((before, now) -> cancelIf(each -> before.contains(each) && !now.contains(each)));
+        saved.subscribe(
+                (before, now) -> cancelIf(each -> !settingsOf(each, before).equals(settingsOf(each, now))));
     }
 
-    /** Connects, and passes the result to {@code target}. If that fails, shows why. */
-    void open(Connection connection, BiConsumer<ConnectionSettings, Connection> target) {
-        new Attempt(connection, Mode.CONNECT, target, () -> {}).start();
+    /** Ignores where the passwords are stored, which another user's tab may change while this one opens. */
+    private static Optional<Connection> settingsOf(Connection connection, List<Connection> all) {
+        return OpenCluster.find(connection.name(), all).map(found -> found.with(Connection.Secrets.ASKED));
     }
 
-    /** Opens the connections in order, even if their clusters do not respond. */
-    void reopen(List<Connection> tabs, BiConsumer<ConnectionSettings, Connection> target) {
-        if (!tabs.isEmpty()) {
-            Runnable next = () -> reopen(tabs.subList(1, tabs.size()), target);
-            new Attempt(tabs.getFirst(), Mode.RESTORE, target, next).start();
+    /** Connects, or else shows why that fails. If the connection is being opened, the user waits for that attempt. */
+    void open(Request request) {
+        for (Attempt attempt : attempts) {
+            if (areSame(attempt.connection, request.connection())) {
+                attempt.isAwaited = request.isAwaited();
+                return;
+            }
         }
+        start(List.of(request), Mode.CONNECT);
+    }
+
+    /** Opens the connections, even if their clusters do not respond. */
+    void reopen(List<Request> requests) {
+        start(requests, Mode.RESTORE);
+    }
+
+    private void start(List<Request> requests, Mode mode) {
+        for (Request request : requests) {
+            Attempt attempt = new Attempt(request, mode);
+            attempts.add(attempt);
+            if (mode == Mode.CONNECT) {
+                attempt.start();
+            }
+        }
+        startNext();
+    }
+
+    /** Reopened tabs get their passwords in turn, and then connect concurrently. So a slow one delays no tab or prompt. */
+    private void startNext() {
+        attempts.stream()
+                .filter(attempt -> attempt.phase != Phase.CONNECTING)
+                .findFirst()
+                .filter(attempt -> attempt.phase == Phase.QUEUED)
+                .ifPresent(Attempt::start);
+    }
+
+    void cancelAll() {
+        cancelIf(_ -> true);
     }
 
     ObservableValue<Boolean> isOpening(Connection connection) {
@@ -99,7 +156,7 @@ final class ConnectionOpener {
     }
 
     private void cancelIf(Predicate<Connection> isUnwanted) {
-        for (Attempt attempt : List.copyOf(attempts)) {
+        for (Attempt attempt : List.copyOf(attempts).reversed()) {
             if (isUnwanted.test(attempt.connection.withoutPasswords())) {
                 attempt.cancel();
             }
@@ -148,20 +205,21 @@ final class ConnectionOpener {
     private final class Attempt {
         private final Connection connection;
         private final Mode mode;
-        private final BiConsumer<ConnectionSettings, Connection> target;
-        private final Runnable ended;
+        private final Target target;
+        private BooleanSupplier isAwaited;
+        private Phase phase = Phase.QUEUED;
         private Subscription running = Subscription.EMPTY;
         private boolean remembersPassword;
 
-        Attempt(Connection connection, Mode mode, BiConsumer<ConnectionSettings, Connection> target, Runnable ended) {
-            this.connection = connection;
+        Attempt(Request request, Mode mode) {
+            this.connection = request.connection();
             this.mode = mode;
-            this.target = target;
-            this.ended = ended;
+            this.target = request.target();
+            this.isAwaited = request.isAwaited();
         }
 
         void start() {
-            attempts.add(this);
+            phase = Phase.GETTING_PASSWORD;
             running = context.background().request(() -> withKeychain(connection), this::askIfNeeded, _ -> cancel());
         }
 
@@ -174,7 +232,8 @@ final class ConnectionOpener {
         private void finish(Runnable outcome) {
             if (attempts.remove(this)) {
                 outcome.run();
-                ended.run();
+                target.ended();
+                startNext();
             }
         }
 
@@ -186,7 +245,16 @@ final class ConnectionOpener {
             }
         }
 
+        /** Waits for other dialogs, so that a password that is being typed there does not end up here. */
         private void ask(Connection found) {
+            Dialogs.afterLastCloses(host.window(), context.background().mailbox(), () -> {
+                if (attempts.contains(this)) {
+                    prompt(found);
+                }
+            });
+        }
+
+        private void prompt(Connection found) {
             boolean canRemember = ownerOfPassword(found).isPresent();
             ConnectPrompts.askPassword(host.window(), found, canRemember, context.texts(), reply -> {
                 remembersPassword = reply.filter(typed -> typed.secrets() == Connection.Secrets.KEYCHAIN)
@@ -197,6 +265,8 @@ final class ConnectionOpener {
 
         private void connect(Connection ready) {
             running = context.background().request(() -> reach(ready), Runnable::run, _ -> cancel());
+            phase = Phase.CONNECTING;
+            startNext();
         }
 
         /** Blocks, and returns the action to run next on the FX thread. */
@@ -206,11 +276,11 @@ final class ConnectionOpener {
                 ConnectionSettings access = ready.form().access(tunnels).withEnvironment(context.environment());
                 Optional<ApiVersion> api = mode == Mode.CONNECT ? detectApi(access) : Optional.of(access.api());
                 return api.isEmpty()
-                        ? () -> finish(check)
+                        ? () -> fail(check)
                         : verify(access.with(ready.api().orElseGet(api::get)), ready);
             } catch (ConnectForm.InvalidFieldException _) {
                 return mode == Mode.CONNECT
-                        ? () -> finish(check)
+                        ? () -> fail(check)
                         : () -> warn(text("connection.notAgain", ready.form().addresses()), check);
             } catch (TunnelException e) {
                 ShownErrors.logCause(e.failure().kind());
@@ -233,19 +303,35 @@ final class ConnectionOpener {
 
         /** Checks a password that is to be remembered. Blocks, and returns the action to run next on the FX thread. */
         private Runnable verify(ConnectionSettings access, Connection ready) throws InterruptedException {
-            Runnable show = () -> target.accept(access, connection.with(ready.form()));
+            Runnable show = () -> target.accept(access, connection.with(ready.form()), isAwaited.getAsBoolean());
             if (!remembersPassword) {
                 return () -> finish(show);
             }
             CheckResult check =
                     new ConnectionCheck(access, context.environment().scheduler(), _ -> {}).run();
             if (check.failure().orElse(null) instanceof ConnectionFinding.WrongUser) {
-                return () -> ask(ready);
+                return () -> {
+                    if (mode == Mode.RESTORE || isAwaited.getAsBoolean()) {
+                        ask(ready);
+                    } else {
+                        fail(() -> dialogs.create(ready, target).show(ready));
+                    }
+                };
             }
             return () -> finish(() -> {
                 show.run();
                 rememberPassword(ready, check);
             });
+        }
+
+        /** Opens the dialog, or only offers it if the user has turned to something else. */
+        private void fail(Runnable showOptions) {
+            if (isAwaited.getAsBoolean()) {
+                finish(showOptions);
+            } else {
+                String name = connection.name().isEmpty() ? connection.form().addresses() : connection.name();
+                warn(text("connection.notOpened", name), showOptions);
+            }
         }
 
         private void warn(String message, Runnable showOptions) {

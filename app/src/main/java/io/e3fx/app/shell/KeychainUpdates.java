@@ -19,7 +19,11 @@ import java.util.function.Supplier;
  */
 final class KeychainUpdates {
 
-    private record Update(String name, Supplier<KeychainEdit> edit, Consumer<Map<String, String>> deleted) {}
+    private record Update(
+            String name,
+            List<Connection> savedThen,
+            Supplier<KeychainEdit> edit,
+            Consumer<Map<String, String>> deleted) {}
 
     private final KeychainPasswords passwords;
     private final Supplier<List<Connection>> saved;
@@ -42,14 +46,21 @@ final class KeychainUpdates {
      * @param deleted receives the passwords that were deleted, by entry
      */
     void submit(String name, Supplier<KeychainEdit> edit, Consumer<Map<String, String>> deleted) {
-        pending.add(new Update(name, edit, deleted));
+        submit(new Update(name, saved.get(), edit, deleted));
+    }
+
+    private void submit(Update update) {
+        pending.add(update);
         if (pending.size() == 1) {
             start(pending.element());
         }
     }
 
     private void start(Update update) {
-        KeychainEdit edit = update.edit().get().sparing(saved.get());
+        List<Connection> savedSince = saved.get().stream()
+                .filter(each -> !update.savedThen().contains(each))
+                .toList();
+        KeychainEdit edit = update.edit().get().sparing(savedSince);
         context.background()
                 .change(
                         () -> passwords.apply(edit),
@@ -70,7 +81,7 @@ final class KeychainUpdates {
             host.warn(
                     context.texts().get("connection.notForgotten", update.name()),
                     context.texts().get("connection.retry"),
-                    () -> submit(update.name(), update.edit(), update.deleted()));
+                    () -> submit(update));
         }
     }
 }

@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.beans.value.ObservableValue;
@@ -47,6 +48,9 @@ final class LocalCommands implements LocalRow.Actions {
 
         /** Selects the cluster's tab, or opens one with this title. */
         void show(String title, LocalViewModel cluster);
+
+        /** Opens the cluster's tab, and selects it if the user still waits for it by then. */
+        void open(String title, LocalViewModel cluster, BooleanSupplier isAwaited);
 
         /** Reports the key of each v2 and v3 draft of the cluster. */
         void readDrafts(LocalViewModel cluster, Consumer<List<TreePath>> done);
@@ -122,6 +126,11 @@ final class LocalCommands implements LocalRow.Actions {
         } else {
             place.show(title(cluster), cluster);
         }
+    }
+
+    /** Opens the tab of a cluster that was running when the app started. */
+    void restore(LocalViewModel cluster, BooleanSupplier isAwaited) {
+        cluster.state().obstacle().ifPresentOrElse(host::warn, () -> place.open(title(cluster), cluster, isAwaited));
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -83,13 +84,26 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
     @Override
     public void show(String title, LocalViewModel cluster) {
         if (window.tabs().mainOf(cluster).isPresent()) {
-            open(title, cluster, ApiVersion.V3);
+            select(title, cluster, ApiVersion.V3);
         } else {
-            access(cluster).ifPresent(access -> searchApi(access, api -> open(title, cluster, api)));
+            open(title, cluster, window.requests().start());
         }
     }
 
-    private void open(String title, LocalViewModel cluster, ApiVersion api) {
+    @Override
+    public void open(String title, LocalViewModel cluster, BooleanSupplier isAwaited) {
+        Consumer<ApiVersion> found = api -> {
+            if (isAwaited.getAsBoolean()) {
+                select(title, cluster, api);
+            } else {
+                access(cluster)
+                        .ifPresent(now -> window.tabs().addLocal(title, cluster, () -> pages(cluster, now.with(api))));
+            }
+        };
+        access(cluster).ifPresent(access -> searchApi(access, found));
+    }
+
+    private void select(String title, LocalViewModel cluster, ApiVersion api) {
         Optional<ClusterPages> open = window.tabs().mainOf(cluster);
         if (open.isPresent()) {
             ClusterViewModel shown = open.get().shown().cluster();

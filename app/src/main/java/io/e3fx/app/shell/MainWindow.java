@@ -90,6 +90,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     private final WelcomePage welcome;
     private final RunningTasks runningTasks;
     private final ClusterTabs tabs;
+    private final TabRequests requests;
     private final RemoteTabs remoteTabs;
     private final CommandPalette palette;
     private final CommandTable commands = new CommandTable();
@@ -126,6 +127,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
                 context);
         this.runningTasks = new RunningTasks(this, context);
         this.tabs = new ClusterTabs(welcome, runningTasks, context.texts());
+        this.requests = new TabRequests(stage, tabs.selectedProperty());
         this.remoteTabs = new RemoteTabs(this, connections, settingsStore, context);
         ObservableValue<Optional<Workspace>> shown = tabs.workspaceProperty();
         MenuModel menu = new MenuModel(
@@ -200,8 +202,10 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     /** Shows the window, reopens the previous tabs, and opens the local clusters that are running. */
     public void show() {
         stage.show();
-        subscriptions.add(remoteTabs.restore());
-        clusters.forEachRunning(local::show);
+        subscriptions.add(remoteTabs.followSaved());
+        StoredTabs stored = new StoredTabs(this, remoteTabs, settingsStore);
+        subscriptions.add(stored.restore(connections));
+        clusters.forEachRunning(cluster -> local.restore(cluster, () -> stored.isAwaited(cluster)));
     }
 
     /** Sets the action of Quit and of the window's close button. The user confirms it if work would be lost. */
@@ -229,8 +233,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         return remoteTabs.select(connection);
     }
 
-    private void openRemote(ConnectionSettings found, Connection from) {
-        remoteTabs.open(found, from);
+    private void openRemote(ConnectionSettings found, Connection from, boolean selects) {
+        remoteTabs.open(found, from, selects);
     }
 
     private void connectionEdited(Connection old, Connection now) {
@@ -238,8 +242,8 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     @Override
-    public void editConnection() {
-        remoteTabs.editSelected();
+    public void editConnection(ShownCluster page) {
+        tabs.tabOf(page).ifPresent(remoteTabs::edit);
     }
 
     /** Opens the cluster at these endpoints without credentials. */
@@ -338,20 +342,23 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     @Override
-    public void open(ConnectionSettings access) {
-        remoteTabs.openAs(access, workspace().orElseThrow().cluster().memberActions());
+    public void open(ShownCluster page, ConnectionSettings access) {
+        tabs.tabOf(page).ifPresent(tab -> remoteTabs.openAs(tab, access));
     }
 
     @Override
-    public void reopen(ConnectionSettings access, AppCommand then) {
-        tabs.selected().orElseThrow().renew(access);
-        settingsStore.rememberKeyspace(access);
-        run(then);
+    public void reopen(ShownCluster page, ConnectionSettings access, AppCommand then) {
+        tabs.tabOf(page).ifPresent(tab -> {
+            Workspace renewed = ClusterTabs.pages(tab).orElseThrow().renew(apiOf(page), access);
+            settingsStore.rememberKeyspace(access);
+            remoteTabs.signedIn(tab, access);
+            renewed.run(then);
+        });
     }
 
     @Override
-    public void signInToOtherApi(Credentials login) {
-        tabs.selected().orElseThrow().renewHidden(login);
+    public void signInToOtherApi(ShownCluster page, Credentials login) {
+        pagesOf(page).ifPresent(pages -> pages.signIn(apiOf(page).other(), login));
     }
 
     @Override
@@ -360,20 +367,28 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     @Override
-    public void showOtherCluster(ConnectionSettings access) {
-        MemberActions actions = workspace().orElseThrow().cluster().memberActions();
-        tabs.renewSelected(access, () -> pages(access, actions));
+    public void showOtherCluster(ShownCluster page, ConnectionSettings access) {
+        tabs.tabOf(page).ifPresent(tab -> {
+            MemberActions actions = workspaceOf(page).orElseThrow().cluster().memberActions();
+            tabs.renew(tab, access, () -> pages(access, actions));
+        });
     }
 
     @Override
-    public Workspace showOtherApi() {
-        ClusterPages pages = tabs.selected().orElseThrow();
-        ApiVersion other = pages.access().api().other();
-
-        pages.show(other);
+    public Workspace showOtherApi(Workspace page) {
+        ClusterPages pages = pagesOf(page.cluster()).orElseThrow();
+        pages.show(apiOf(page.cluster()).other());
         settingsStore.rememberKeyspace(pages.access());
         focusPage();
         return pages.shown();
+    }
+
+    private Optional<ClusterPages> pagesOf(ShownCluster page) {
+        return tabs.tabOf(page).flatMap(ClusterTabs::pages);
+    }
+
+    private static ApiVersion apiOf(ShownCluster page) {
+        return page.session().access().api();
     }
 
     @Override
@@ -445,8 +460,9 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     }
 
     @Override
-    public void onOtherApi(Consumer<Workspace> action) {
-        preview(showOtherApi(), action, this::showOtherApi);
+    public void onOtherApi(Workspace page, Consumer<Workspace> action) {
+        Workspace other = showOtherApi(page);
+        preview(other, action, () -> showOtherApi(other));
     }
 
     /** Opens a preview, and goes back if it or a later confirmation is closed without starting a task. */
@@ -511,6 +527,10 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     ClusterTabs tabs() {
         return tabs;
+    }
+
+    TabRequests requests() {
+        return requests;
     }
 
     StartView startView(LocalViewModel cluster) {

@@ -13,15 +13,13 @@ import io.e3fx.app.shell.workspace.ClusterPages;
 import io.e3fx.app.shell.workspace.RunningTasks;
 import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.FxMailbox;
-import io.e3fx.client.Credentials;
-import java.util.HashSet;
+import io.e3fx.client.ApiVersion;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import javafx.scene.control.Tab;
 import javafx.util.Subscription;
 
-/** Opens and stores the tabs of remote clusters. A tab follows the saved connection of its name. Confined to the FX thread. */
+/** Opens the tabs of remote clusters. A tab follows the saved connection of its name. Confined to the FX thread. */
 final class RemoteTabs {
 
     private final MainWindow window;
@@ -30,12 +28,6 @@ final class RemoteTabs {
     private final SettingsStore settingsStore;
     private final RunningTasks runningTasks;
     private final FxMailbox mailbox;
-
-    /** The tabs that have not reconnected since their connection was edited. Their titles show where they still are. */
-    private final Set<Tab> outdated = new HashSet<>();
-
-    /** The outdated tabs that are about to reconnect, unless the Connect dialog first passes the settings that it has checked. */
-    private final Set<Tab> queued = new HashSet<>();
 
     RemoteTabs(MainWindow window, ConnectionCommands connections, SettingsStore settingsStore, PageContext context) {
         this.window = window;
@@ -46,154 +38,152 @@ final class RemoteTabs {
         this.mailbox = context.background().mailbox();
     }
 
-    /** Reopens the tabs of the previous run, and stores the open tabs until unsubscribed. */
-    Subscription restore() {
-        connections.reopen(settingsStore.settings().clusters().openConnections());
-        return tabs.onChange(this::store)
-                .and(settingsStore.connectionsProperty().subscribe(this::linkNamesakes));
+    /** Keeps the tabs and the recent addresses consistent with the saved connections, until unsubscribed. */
+    Subscription followSaved() {
+        return settingsStore
+                .connectionsProperty()
+                .subscribe(this::linkNamesakes)
+                .and(settingsStore.connectionsProperty().subscribe(saved -> saved.forEach(this::dropFromRecent)));
     }
 
-    /** Shows the cluster in the connection's tab, or in a new one. */
-    void open(ConnectionSettings found, Connection from) {
+    /** Shows a cluster that the user has asked for in the connection's tab, or in a new one. */
+    void open(ConnectionSettings found, Connection from, boolean selects) {
+        addToRecent(openAt(tabs.pane().getTabs().size(), found, from, selects));
+    }
+
+    /** Returns the connection's tab, or inserts one at this position. */
+    Tab openAt(int position, ConnectionSettings found, Connection from, boolean selects) {
         ConnectionSettings access = from.api().isPresent() ? found : settingsStore.withLastKeyspace(found);
-        remember(access, from);
-        Tab tab = find(access, from)
-                .orElseGet(() ->
-                        tabs.open(title(from, access), window.pages(access, MemberActions.none()), Optional.of(from)));
-        if (outdated.contains(tab)) {
-            tabs.select(tab, pages(tab).access().api());
-            reconnect(tab, access, from, window::focusPage);
-            return;
+        RemoteTab opened = new RemoteTab(from, access);
+        markIfProduction(access);
+        Tab tab = find(opened)
+                .orElseGet(() -> tabs.open(
+                        position, opened.title(), window.pages(access, MemberActions.none()), Optional.of(opened)));
+        RemoteTab state = state(tab);
+        if (state.pending().isPresent() || hasOtherPassword(state, opened)) {
+            reconnect(tab, access, from, () -> {});
+        } else if (from.name().isEmpty()) {
+            set(tab, state, tab.getText());
+        } else {
+            set(tab, new RemoteTab(from, state.access().withCautions(access.cautions())));
         }
-        if (!from.name().isEmpty()) {
-            attach(tab, from);
+        if (selects) {
+            select(tab, state(tab).pending().isEmpty() ? Optional.of(access.api()) : Optional.empty());
         }
-        tabs.select(tab, access.api());
-        window.focusPage();
+        return tab;
+    }
+
+    private static boolean hasOtherPassword(RemoteTab tab, RemoteTab opened) {
+        return tab.isOf(opened.connection())
+                && tab.access().identity().equals(opened.access().identity())
+                && !tab.access().credentials().equals(opened.access().credentials());
     }
 
     /** Selects the tab that already has the saved connection's settings. Returns whether there is one. */
     boolean select(Connection connection) {
-        Optional<Tab> current = tabOf(connection).filter(tab -> saved(tab).isPresent() && !outdated.contains(tab));
-        current.ifPresent(tab -> {
-            tabs.select(tab, connection.api().orElse(pages(tab).access().api()));
-            window.focusPage();
-        });
+        Optional<Tab> current =
+                tabOf(connection).filter(tab -> state(tab).pending().isEmpty());
+        current.ifPresent(tab -> select(tab, connection.api()));
         return current.isPresent();
     }
 
-    private Optional<Tab> find(ConnectionSettings access, Connection from) {
-        if (from.name().isEmpty()) {
-            return tabs.openedWith(access).filter(tab -> !outdated.contains(tab));
-        }
-        Optional<Tab> unsaved = tabs.openedWith(access)
-                .filter(named("")::contains)
-                .filter(tab -> actual(tab).form().connectsLike(from.with(access).form()));
-        return tabOf(from).or(() -> unsaved);
-    }
-
-    private Optional<Tab> tabOf(Connection from) {
-        return named(from.name()).stream()
-                .filter(tab -> entered(tab).form().user().equals(from.form().user()))
-                .filter(tab -> outdated.contains(tab) || entered(tab).form().connectsLike(from.form()))
-                .findFirst();
-    }
-
-    /** Shows the selected tab's cluster as another user. That user's tab follows the same connection. */
-    void openAs(ConnectionSettings access, MemberActions actions) {
-        Tab source = tabs.selectedProperty().getValue();
-        Optional<Connection> connection = ClusterTabs.connection(source)
-                .map(from -> outdated.contains(source)
-                        ? from.named("")
-                        : OpenCluster.Saved.of(from.with(access), from).applyTo(from));
-        Tab tab = tabs.openedWith(access)
-                .orElseGet(() -> tabs.open(access.title(), window.pages(access, actions), connection));
-        tabs.select(tab, access.api());
+    private void select(Tab tab, Optional<ApiVersion> api) {
+        tabs.select(tab, api.orElse(pages(tab).access().api()));
         window.focusPage();
     }
 
-    /** Opens the Connect dialog for the selected tab. */
-    void editSelected() {
-        Tab tab = tabs.selectedProperty().getValue();
-        if (all().contains(tab)) {
-            connections.editOpen(
-                    actual(tab),
-                    pages(tab).access(),
-                    (access, edited) -> reconnect(tab, access, edited, () -> {
-                        tabs.select(tab, pages(tab).access().api());
-                        pages(tab).shown().run(AppCommand.CLUSTER_PAGE);
-                    }));
+    private Optional<Tab> find(RemoteTab opened) {
+        if (opened.name().isEmpty()) {
+            return openedWith(opened.access()).filter(all()::contains);
+        }
+        ConnectForm form = opened.asConnection().form();
+        return tabOf(opened.connection())
+                .or(() -> openedWith(opened.access())
+                        .filter(named("")::contains)
+                        .filter(tab -> state(tab).asConnection().form().connectsLike(form)));
+    }
+
+    private Optional<Tab> openedWith(ConnectionSettings access) {
+        return tabs.openedWith(access)
+                .filter(tab ->
+                        ClusterTabs.remote(tab).flatMap(RemoteTab::pending).isEmpty());
+    }
+
+    private Optional<Tab> tabOf(Connection saved) {
+        return all().stream()
+                .filter(tab -> !saved.name().isEmpty() && state(tab).isOf(saved))
+                .findFirst();
+    }
+
+    /** Shows a tab's cluster as another user. That user's tab follows the same connection. */
+    void openAs(Tab source, ConnectionSettings access) {
+        Optional<RemoteTab> state = ClusterTabs.remote(source).map(from -> from.openedAs(access));
+        MemberActions actions = pages(source).shown().cluster().memberActions();
+        Tab tab = openedWith(access)
+                .orElseGet(() ->
+                        tabs.open(tabs.pane().getTabs().size(), access.title(), window.pages(access, actions), state));
+        select(tab, Optional.of(access.api()));
+    }
+
+    /** Notes that the tab's cluster has accepted new credentials. */
+    void signedIn(Tab tab, ConnectionSettings access) {
+        if (!all().contains(tab)) {
+            return;
+        }
+        dropFromRecent(state(tab).connection());
+        // Each API has its own users, but the keychain has one entry. It keeps a password that works in v3.
+        boolean keepsV3Password = access.api() == ApiVersion.V2 && pages(tab).isConnected(ApiVersion.V3);
+        if (!keepsV3Password) {
+            access.credentials()
+                    .ifPresent(login -> connections.updatePassword(state(tab).connection(), login));
         }
     }
 
-    /** Applies an edit of a saved connection to its tabs. {@code now} has the passwords that were typed. */
+    /** Opens the Connect dialog for the tab, if its cluster is remote. */
+    void edit(Tab tab) {
+        if (!all().contains(tab)) {
+            return;
+        }
+        Runnable showMembers = () -> pages(tab).shown().run(AppCommand.CLUSTER_PAGE);
+        connections.editOpen(
+                state(tab).asConnection(),
+                (access, edited, _) -> reconnect(tab, access, edited, showMembers),
+                saved -> {
+                    set(tab, state(tab).awaiting(saved, false));
+                    prepare(tab, showMembers);
+                });
+    }
+
+    /** Applies an {@linkplain RemoteTab#edited edit} of a saved connection to its tabs. */
     void edited(Connection old, Connection now) {
         settingsStore.remember(settingsStore.productionProperty().getValue().afterEdit(old, now));
         named(old.name()).forEach(tab -> follow(tab, old, now));
-        store();
     }
 
     private void follow(Tab tab, Connection old, Connection now) {
-        ConnectionSettings access = pages(tab).access();
-        OpenCluster.Saved choices = OpenCluster.Saved.of(intended(tab), old);
-        ConnectForm was = choices.applyTo(entered(tab))
-                .form()
-                .withPasswords(
-                        access.credentials().map(Credentials::password).orElse(""),
-                        entered(tab).form().files().password());
-        boolean keepsLogin = old.form().user().equals(now.form().user())
-                && old.form().start().equals(now.form().start());
-        ConnectForm form =
-                withKnownPasswords(tab, keepsLogin ? choices.applyTo(now).form() : now.form());
-        Connection wanted = now.with(form);
-        if (outdated.contains(tab)
-                || !form.connectsLike(was)
-                || !form.password().equals(was.password())) {
-            // The edit may be meant for another cluster, so it lifts no protection of this one.
-            protect(tab, actual(tab).form().withReadOnlyOf(form).cautions());
-            tabs.setConnection(tab, wanted, access.title());
-            queueReconnect(tab);
-            return;
-        }
-        protect(tab, form.cautions());
-        // A sign-in does not change which tab the connection's Open button shows.
-        ConnectForm opened = keepsLogin ? entered(tab).form().withCautions(form.cautions()) : form;
-        tabs.setConnection(tab, now.with(opened), tab.getText().equals(old.name()) ? now.name() : tab.getText());
-        if (!now.api().equals(old.api())) {
+        RemoteTab next = state(tab).edited(old, now);
+        // Another user's tab is titled with that user and the address.
+        set(tab, next, tab.getText().equals(old.name()) ? next.title() : tab.getText());
+        if (next.pending().isPresent()) {
+            prepare(tab, () -> {});
+        } else if (!now.api().equals(old.api())) {
             now.api().ifPresent(pages(tab)::show);
         }
     }
 
-    /** Fills in the tab's passwords where none were typed. As in the keychain, a password stays with its user. */
-    private static ConnectForm withKnownPasswords(Tab tab, ConnectForm form) {
-        String known = pages(tab)
-                .access()
-                .credentials()
-                .filter(login -> login.user().equals(form.user().strip()))
-                .map(Credentials::password)
-                .orElse("");
-        ConnectForm.Files files =
-                form.files().password().isEmpty() ? entered(tab).form().files() : form.files();
-        boolean isTyped = !form.user().isBlank() && !form.password().isEmpty();
-        return form.withPasswords(isTyped ? form.password() : known, files.password());
-    }
-
-    private void protect(Tab tab, Set<WriteCaution> cautions) {
-        if (!cautions.equals(pages(tab).access().cautions())) {
-            pages(tab).setCautions(cautions);
-            markIfProduction(pages(tab).access());
-        }
-    }
-
-    private void queueReconnect(Tab tab) {
-        outdated.add(tab);
-        queued.add(tab);
-        mailbox.post(() -> {
-            if (queued.remove(tab)) {
-                Connection wanted = entered(tab);
-                connections.prepare(wanted, (access, filled) -> {
-                    if (outdated.contains(tab) && entered(tab).equals(wanted)) {
-                        reconnect(tab, access, filled, () -> {});
+    /** Reconnects for the pending edit, unless the Connect dialog first passes the settings that it has checked. */
+    private void prepare(Tab tab, Runnable then) {
+        RemoteTab waiting = state(tab);
+        Connection edited =
+                waiting.connection().with(waiting.pending().orElseThrow().form());
+        connections.whenKeychainIsCurrent(edited, () -> {
+            if (isStill(tab, waiting)) {
+                connections.prepare(edited, (access, filled, selects) -> {
+                    if (isStill(tab, waiting)) {
+                        if (selects) {
+                            select(tab, Optional.empty());
+                        }
+                        reconnect(tab, access, filled, then);
                     }
                 });
             }
@@ -202,54 +192,84 @@ final class RemoteTabs {
 
     /** Replaces the tab's pages, once no dialog can refer to them and the user has agreed to stop their tasks. */
     private void reconnect(Tab tab, ConnectionSettings found, Connection edited, Runnable then) {
-        queued.remove(tab);
+        RemoteTab waiting = state(tab).awaiting(edited, true);
+        set(tab, waiting);
         Runnable replace = () -> {
             ConnectionSettings access = edited.api().isPresent()
                     ? found
                     : found.with(pages(tab).access().api());
-            remember(access, edited);
+            markIfProduction(access);
             tabs.replace(pages(tab), () -> window.pages(access, MemberActions.none()));
-            outdated.remove(tab);
-            attach(tab, edited);
+            set(tab, new RemoteTab(edited, access));
+            addToRecent(tab);
+            if (tab.isSelected()) {
+                window.focusPage();
+            }
             then.run();
         };
         Dialogs.afterLastCloses(window.window(), mailbox, () -> {
-            if (all().contains(tab)) {
+            if (isStill(tab, waiting)) {
                 runningTasks.beforeReconnecting(pages(tab), replace);
             }
         });
     }
 
-    private void attach(Tab tab, Connection connection) {
-        tabs.setConnection(tab, connection, title(connection, pages(tab).access()));
-        // The connection may have been edited while the tab was connecting.
-        saved(tab).ifPresent(now -> follow(tab, now, now));
-        store();
+    /** Whether the tab is open, and has had no further edit. */
+    private boolean isStill(Tab tab, RemoteTab waiting) {
+        return all().contains(tab) && state(tab).showing(waiting.access()).equals(waiting);
     }
 
     /** Decides about the tabs of a deleted connection when its name returns, by an undo, a save or an import. */
     private void linkNamesakes(List<Connection> before, List<Connection> after) {
         for (Tab tab : all()) {
-            if (saved(tab).isPresent()
-                    && OpenCluster.find(entered(tab).name(), before).isEmpty()) {
-                if (OpenCluster.link(actual(tab), after) instanceof OpenCluster.Saved) {
-                    attach(tab, entered(tab));
-                } else {
-                    outdated.remove(tab);
-                    attach(tab, actual(tab).named(""));
-                }
+            RemoteTab state = state(tab);
+            Optional<Connection> namesake = OpenCluster.find(state.name(), after);
+            if (namesake.isEmpty() || OpenCluster.find(state.name(), before).isPresent()) {
+                continue;
+            }
+            if (OpenCluster.link(state.asConnection(), after) instanceof OpenCluster.Saved) {
+                follow(tab, namesake.get(), namesake.get());
+            } else {
+                set(tab, state.unsaved());
             }
         }
-        store();
     }
 
-    private void remember(ConnectionSettings access, Connection from) {
-        // Do not add a tunnelled connection to the recent addresses, which are reopened without a tunnel.
-        if (from.name().isEmpty() && access.via().isEmpty()) {
-            settingsStore.rememberRecent(String.join(",", access.addressTexts()));
+    private void set(Tab tab, RemoteTab state) {
+        set(tab, state, state.title());
+    }
+
+    /** Applies the state. That locks a read-only tab again in which changes were allowed. */
+    private void set(Tab tab, RemoteTab state, String title) {
+        if (!state.access().cautions().equals(pages(tab).access().cautions())) {
+            markIfProduction(state.access());
+        }
+        pages(tab).setCautions(state.access().cautions());
+        tabs.setRemote(tab, state, title);
+        if (!state.reopensByAddress(settingsStore.separator())) {
+            dropFromRecent(state.connection());
+        }
+    }
+
+    private void addToRecent(Tab tab) {
+        RemoteTab state = state(tab);
+        boolean isSaved = settingsStore.connectionsProperty().get().stream()
+                .anyMatch(saved ->
+                        saved.form().sharesAddressWith(state.connection().form()));
+        if (!isSaved && state.reopensByAddress(settingsStore.separator())) {
+            settingsStore.rememberRecent(String.join(",", state.access().addressTexts()));
             window.showRecent();
         }
-        markIfProduction(access);
+    }
+
+    /** Removes the rows that would open this connection's cluster without its settings. */
+    private void dropFromRecent(Connection connection) {
+        for (String addresses : settingsStore.settings().clusters().recent()) {
+            if (ConnectForm.of(addresses).sharesAddressWith(connection.form())) {
+                settingsStore.forgetRecent(addresses);
+                window.showRecent();
+            }
+        }
     }
 
     private void markIfProduction(ConnectionSettings access) {
@@ -258,51 +278,25 @@ final class RemoteTabs {
         }
     }
 
-    private void store() {
-        outdated.retainAll(all());
-        settingsStore.rememberOpen(all().stream().map(this::stored).toList());
+    OpenCluster stored(Tab tab) {
+        return state(tab).stored(settingsStore.connectionsProperty().get());
     }
 
-    private OpenCluster stored(Tab tab) {
-        return saved(tab)
-                .<OpenCluster>map(saved -> OpenCluster.Saved.of(intended(tab), saved))
-                .orElseGet(() -> new OpenCluster.Unsaved(actual(tab)));
-    }
-
-    private List<Tab> all() {
+    List<Tab> all() {
         return tabs.pane().getTabs().stream()
-                .filter(tab -> ClusterTabs.connection(tab).isPresent())
+                .filter(tab -> ClusterTabs.remote(tab).isPresent())
                 .toList();
     }
 
     private List<Tab> named(String name) {
-        return all().stream().filter(tab -> entered(tab).name().equals(name)).toList();
+        return all().stream().filter(tab -> state(tab).name().equals(name)).toList();
     }
 
-    private Optional<Connection> saved(Tab tab) {
-        return OpenCluster.find(
-                entered(tab).name(), settingsStore.connectionsProperty().get());
-    }
-
-    /** The settings that the tab uses or, if it is outdated, will use. */
-    private Connection intended(Tab tab) {
-        return outdated.contains(tab) ? actual(tab).with(entered(tab).form()) : actual(tab);
-    }
-
-    /** The settings that the tab uses now, with its keyspace and the user who has signed in. */
-    private static Connection actual(Tab tab) {
-        return entered(tab).with(pages(tab).access());
-    }
-
-    private static Connection entered(Tab tab) {
-        return ClusterTabs.connection(tab).orElseThrow();
+    private static RemoteTab state(Tab tab) {
+        return ClusterTabs.remote(tab).orElseThrow();
     }
 
     private static ClusterPages pages(Tab tab) {
         return ClusterTabs.pages(tab).orElseThrow();
-    }
-
-    private static String title(Connection connection, ConnectionSettings access) {
-        return connection.name().isEmpty() ? access.title() : connection.name();
     }
 }

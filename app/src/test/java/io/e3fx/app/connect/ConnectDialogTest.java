@@ -338,7 +338,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     void selectingSavedConnectionFillsTheFields(FxRobot robot) {
         robot.interact(() -> {
             Connection kept = Connection.of(ConnectForm.of("http://kept:1")).named("kept");
-            dialog.offer(List.of(kept), dialog::fill);
+            dialog.offer(List.of(kept));
             dialog.show(Connection.of(ConnectForm.of("")));
             MenuButton choice = robot.lookup("#connect-fill").queryAs(MenuButton.class);
             ((Menu) choice.getItems().getFirst()).getItems().getFirst().fire();

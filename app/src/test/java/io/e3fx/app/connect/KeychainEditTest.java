@@ -60,10 +60,13 @@ class KeychainEditTest {
     }
 
     @Test
-    void passwordFollowsNewAddressesButNotANewUserOrADuplicate() {
-        Connection moved = connection("ann", "b:2379", Secrets.KEYCHAIN);
+    void passwordFollowsAnAddedAddressButNotAnotherClusterUserOrADuplicate() {
+        Connection moved = connection("ann", "a:2379,b:2379", Secrets.KEYCHAIN);
 
-        assertThat(edit(moved).moved()).isEqualTo(Map.of("ann at a:2379", "ann at b:2379"));
+        assertThat(edit(moved).moved()).isEqualTo(Map.of("ann at a:2379", "ann at a:2379,b:2379"));
+        assertThat(edit(connection("ann", "b:2379", Secrets.KEYCHAIN)).moved()).isEmpty();
+        assertThat(edit(connection("ann", "http://a:2379", Secrets.KEYCHAIN)).moved())
+                .isEmpty();
         assertThat(edit(connection("bob", "a:2379", Secrets.KEYCHAIN)))
                 .isEqualTo(new KeychainEdit(Map.of(), Set.of("ann at a:2379"), Map.of()));
         assertThat(KeychainEdit.between(List.of(ANN, ANN), List.of(ANN, moved))

@@ -138,7 +138,7 @@ class WorkspaceTest {
         // These commands exist only for snapshots; see SnapshotWindowTest.
         needed.removeAll(Set.of(AppCommand.RESTORE_KEYS, AppCommand.LOCAL_COPY));
         // These commands exist only for read-only connections or for clusters that hold Kubernetes data.
-        needed.removeAll(Set.of(AppCommand.ALLOW_CHANGES, AppCommand.PROTECT_KEYS));
+        needed.removeAll(Set.of(AppCommand.ALLOW_CHANGES, AppCommand.MAKE_READ_ONLY, AppCommand.PROTECT_KEYS));
         // These commands exist only for local clusters.
         needed.removeAll(Set.of(LogsTool.OPEN, ExperimentsTool.OPEN, ExperimentsTool.CANCEL));
         // This command exists only for local clusters and those that are known to be empty.
@@ -217,7 +217,7 @@ class WorkspaceTest {
         public void toast(String message) {}
 
         @Override
-        public void editConnection() {}
+        public void editConnection(ShownCluster page) {}
 
         @Override
         public void toastWithAction(String message, String action, Runnable run, ObservableValue<Boolean> isDone) {}
@@ -235,13 +235,13 @@ class WorkspaceTest {
         public void copy(String text, String what) {}
 
         @Override
-        public void open(ConnectionSettings access) {}
+        public void open(ShownCluster page, ConnectionSettings access) {}
 
         @Override
-        public void reopen(ConnectionSettings access, AppCommand then) {}
+        public void reopen(ShownCluster page, ConnectionSettings access, AppCommand then) {}
 
         @Override
-        public void signInToOtherApi(Credentials login) {}
+        public void signInToOtherApi(ShownCluster page, Credentials login) {}
 
         @Override
         public void startLocalCluster() {}
@@ -257,10 +257,10 @@ class WorkspaceTest {
         }
 
         @Override
-        public void showOtherCluster(ConnectionSettings access) {}
+        public void showOtherCluster(ShownCluster page, ConnectionSettings access) {}
 
         @Override
-        public Workspace showOtherApi() {
+        public Workspace showOtherApi(Workspace page) {
             throw new UnsupportedOperationException();
         }
 
@@ -275,7 +275,7 @@ class WorkspaceTest {
         }
 
         @Override
-        public void onOtherApi(Consumer<Workspace> action) {}
+        public void onOtherApi(Workspace page, Consumer<Workspace> action) {}
 
         @Override
         public boolean isWritable(ShownCluster cluster) {

@@ -30,6 +30,7 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
@@ -100,10 +101,12 @@ public final class AccountsTool implements Tool {
                     RequestDialog.message(page.text("accounts.DISABLE.shared")));
             return;
         }
-        Form form = page.form(
-                action.isRemoval() ? Icon.DELETE : Icon.USERS, "accounts." + action, action.targetName(selection));
+        String target = action == Action.SIGN_IN ? page.host().title(page.cluster()) : action.targetName(selection);
+        Form form = page.form(action.isRemoval() ? Icon.DELETE : Icon.USERS, "accounts." + action, target);
+        AtomicBoolean isClosed = new AtomicBoolean();
+        form.onClosed(() -> isClosed.set(true));
         if (action != Action.SIGN_IN) {
-            String title = page.text("accounts." + action + ".title", action.targetName(selection));
+            String title = page.text("accounts." + action + ".title", target);
             page.safeguard().confirmIfProduction(title, form);
         }
         if (action.isRemoval() || action == Action.DISABLE) {
@@ -120,6 +123,10 @@ public final class AccountsTool implements Tool {
             background.change(
                     () -> apply(action, selection, input, enablesBoth, local),
                     outcome -> {
+                        if (action == Action.SIGN_IN && isClosed.get()) {
+                            // The user has cancelled, and may be typing elsewhere by now.
+                            return;
+                        }
                         switch (outcome) {
                             case Outcome.Failed(String problem) -> {
                                 result.accept(Optional.of(problem));
@@ -206,7 +213,7 @@ public final class AccountsTool implements Tool {
         if (action == Action.SIGN_IN && page.cluster().statusProperty().get().needsLogin()) {
             reopen(form.credentials(), local, selection, AppCommand.REFRESH);
         } else if (action == Action.SIGN_IN) {
-            page.host().open(connectionAs(form.credentials(), selection));
+            page.host().open(page.cluster(), connectionAs(form.credentials(), selection));
         } else if (action == Action.ENABLE || isOwnPassword) {
             // Reconnect with the new password, because the cluster now rejects the page's previous credentials.
             String user = isOwnPassword ? name : Role.ROOT;
@@ -222,10 +229,10 @@ public final class AccountsTool implements Tool {
 
     private void reopen(Credentials entered, LocalRoot.Result local, AccountSelection selection, AppCommand then) {
         Credentials login = local.root().orElse(entered);
-        page.host().reopen(connectionAs(login, selection), then);
         if (local.isShared()) {
-            page.host().signInToOtherApi(login);
+            page.host().signInToOtherApi(page.cluster(), login);
         }
+        page.host().reopen(page.cluster(), connectionAs(login, selection), then);
     }
 
     /** Returns the connection settings for accessing the cluster as the given user. */

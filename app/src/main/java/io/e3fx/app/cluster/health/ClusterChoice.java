@@ -33,7 +33,8 @@ public final class ClusterChoice {
                         survey.clusters().stream().map(each -> "\u2022 " + each).collect(Collectors.joining("\n")))
                 .input(choice.getAccessibleText(), choice)
                 .require(choice, () -> choice.getValue() != null, texts.get("chooseCluster.required"))
-                .confirm(() ->
-                        page.host().showOtherCluster(page.session().access().restrictedTo(choice.getValue(), survey)));
+                .confirm(() -> page.host()
+                        .showOtherCluster(
+                                page.cluster(), page.session().access().restrictedTo(choice.getValue(), survey)));
     }
 }

@@ -155,7 +155,8 @@ public final class OverviewTool implements Tool {
             boolean lacksAddresses = text.finding() instanceof Finding.Unreachable unreachable
                     && unreachable.route() != MemberRoute.Kind.ENTERED;
             String label = lacksAddresses ? "health.addAddresses" : "editConnection";
-            return List.of(button(Icon.CONNECT, label, "edit-connection", page.host()::editConnection));
+            return List.of(button(
+                    Icon.CONNECT, label, "edit-connection", () -> page.host().editConnection(page.cluster())));
         }
         return text.offersReclaim() ? List.of(reclaim(commands)) : List.of();
     }

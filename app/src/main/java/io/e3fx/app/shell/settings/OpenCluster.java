@@ -4,7 +4,6 @@ import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tls.TlsFiles;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,9 +57,7 @@ public sealed interface OpenCluster {
             return new Unsaved(tab);
         }
         Connection saved = namesake.get();
-        boolean sharesAddress = tab.form().connectsLike(saved.form())
-                || !Collections.disjoint(tab.form().storageKeys(), saved.form().storageKeys());
-        return sharesAddress && !liftsProtection(tab.form(), saved.form())
+        return tab.form().sharesAddressWith(saved.form()) && !liftsProtection(tab.form(), saved.form())
                 ? Saved.of(tab, saved)
                 : new Unsaved(tab.named("").with(tab.form().withReadOnlyOf(saved.form())));
     }

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param dividers the layout of a cluster's page
  * @param wrapping whether long lines of values wrap
  * @param formatsJson whether JSON that is stored on one line is shown formatted
+ * @param selectedTab identifies the tab that was used last; empty if that is unknown, or if no cluster was open
  */
 public record Settings(
         Preferences preferences,
@@ -20,7 +21,8 @@ public record Settings(
         Wrapping wrapping,
         boolean formatsJson,
         RecentExports exports,
-        KnownClusters clusters) {
+        KnownClusters clusters,
+        String selectedTab) {
 
     /**
      * The settings of the Preferences dialog.
@@ -96,6 +98,7 @@ public record Settings(
                 Wrapping.ON,
                 true,
                 RecentExports.NONE,
-                KnownClusters.none());
+                KnownClusters.none(),
+                "");
     }
 }

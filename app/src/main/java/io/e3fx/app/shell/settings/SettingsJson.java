@@ -89,6 +89,7 @@ final class SettingsJson {
                                 .map(each -> json(each.getKey(), each.getValue()))
                                 .toList())
                 .with("connections", json(clusters.connections()))
+                .with("selectedTab", settings.selectedTab())
                 .with("open", clusters.open().stream().map(SettingsJson::json).toList());
         // Omit the bounds of a window that was never shown, because its position is NaN.
         return settings.bounds()
@@ -277,7 +278,8 @@ final class SettingsJson {
                                 seen(json, "notProduction")),
                         marks(json),
                         keyspaces(json),
-                        browsing(json)));
+                        browsing(json)),
+                json.text("selectedTab"));
     }
 
     private static List<Connection> connections(JsonObject json, String name) {

@@ -40,6 +40,7 @@ public final class SettingsStore {
     private final ObjectProperty<RecentExports> exports;
     private final ObjectProperty<Optional<Settings.Bounds>> windowBounds;
     private final ObjectProperty<Settings.Dividers> dividers;
+    private final ObjectProperty<String> selectedTab;
     private final ObjectProperty<KnownClusters> clusters;
     private volatile Settings settings;
     private boolean hasWarned;
@@ -65,6 +66,7 @@ public final class SettingsStore {
         windowBounds = stored(settings.bounds());
         dividers = stored(settings.dividers());
         columns = stored(settings.dividers().columns());
+        selectedTab = stored(settings.selectedTab());
         clusters = stored(settings.clusters());
         connections = new SimpleObjectProperty<>(settings.clusters().connections());
         connections.subscribe(now -> {
@@ -133,8 +135,9 @@ public final class SettingsStore {
         return connections;
     }
 
-    /** Saves the open cluster tabs, from left to right. */
-    public void rememberOpen(List<OpenCluster> pages) {
+    /** Saves the open cluster tabs, from left to right, and which tab is selected. */
+    public void rememberOpen(List<OpenCluster> pages, String selected) {
+        selectedTab.set(selected);
         clusters.set(clusters.get().withOpen(pages));
     }
 
@@ -277,7 +280,8 @@ public final class SettingsStore {
                 wrapping.get(),
                 formatsJson.get(),
                 exports.get(),
-                clusters.get());
+                clusters.get(),
+                selectedTab.get());
         background.run(this::write, problem -> {
             problem.filter(_ -> !hasWarned).ifPresent(warn);
             hasWarned = problem.isPresent();

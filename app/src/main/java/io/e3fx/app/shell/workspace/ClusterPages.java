@@ -25,6 +25,7 @@ import io.e3fx.client.kv.KeyCount;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -181,26 +182,33 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
     }
 
     /**
-     * Replaces the displayed page with a new page that uses the given connection. The other API's page is unaffected,
-     * because each API has its own users.
+     * Replaces a keyspace's page with a new page that uses the given connection, and returns that. The other API's page
+     * is unaffected, because each API has its own users.
      */
-    public void renew(ConnectionSettings access) {
-        Workspace old = shown();
-        pages.remove(access(old).api());
+    public Workspace renew(ApiVersion api, ConnectionSettings access) {
+        Workspace old = Objects.requireNonNull(pages.remove(api));
         old.keys().counts().setActive(false);
         old.panes().lendOverview(Optional.empty());
         old.close();
-        show(open(access));
+        Workspace page = open(access);
+        if (old.equals(shown())) {
+            show(page);
+        }
+        return page;
     }
 
-    /** Replaces the other API's page, if there is one, with a page that has these credentials. */
-    public void renewHidden(Credentials login) {
-        Workspace old = pages.remove(access().api().other());
+    /** Replaces a keyspace's page, if there is one, with a page that has these credentials. */
+    public void signIn(ApiVersion api, Credentials login) {
+        Workspace old = pages.get(api);
         if (old != null) {
-            old.keys().counts().setActive(false);
-            old.close();
-            var _ = open(access(old).withCredentials(login, Accounts.UNKNOWN));
+            renew(api, access(old).withCredentials(login, Accounts.UNKNOWN));
         }
+    }
+
+    /** Whether this keyspace has a page that is connected. */
+    public boolean isConnected(ApiVersion api) {
+        Workspace page = pages.get(api);
+        return page != null && page.cluster().statusProperty().get().isConnected();
     }
 
     @Override
@@ -224,6 +232,7 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
                 own);
         Workspace page = new Workspace(cluster, counts, settingsStore, cluster.context(), host);
         page.visibleProperty().bind(holder.visibleProperty());
+        page.safeguard().setOnLock(() -> setCautions(access().cautions()));
         pages.put(access.api(), page);
         page.keys().counts().totalProperty().subscribe((_, _) -> showCounts());
         countIfVisible();
@@ -330,7 +339,7 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
                 && status.failure().orElse(null) instanceof UnexpectedReplyException notEtcd
                 && notEtcd.httpStatus() == NOT_FOUND;
         if (!isClosed && isDisabled && pages.keySet().equals(Set.of(ApiVersion.V2))) {
-            renew(access().with(ApiVersion.V3));
+            renew(ApiVersion.V2, access().with(ApiVersion.V3));
             settingsStore.rememberKeyspace(access());
         }
     }

@@ -15,11 +15,11 @@ public interface PagesHost extends PageHost {
     /** The cut or copied keys, which all tabs share. */
     TreeClipboard clipboard();
 
-    /** Switches the selected tab to its other keyspace and returns that page. */
-    Workspace showOtherApi();
+    /** Switches the tab of this open page to the other keyspace, and returns that keyspace's page. */
+    Workspace showOtherApi(Workspace page);
 
-    /** Like {@link #onOtherCluster}, for the other keyspace of the selected tab. */
-    void onOtherApi(Consumer<Workspace> action);
+    /** Like {@link #onOtherCluster}, for the other keyspace of the page's tab. */
+    void onOtherApi(Workspace page, Consumer<Workspace> action);
 
     /**
      * Switches to another open cluster and runs the action, which opens a preview on its page. If there are several

@@ -127,7 +127,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                         problem.is(Reason.NO_QUORUM)
                                 ? texts.get("stale.memberData.needsLogin")
                                 : context.failureMessages().apply(problem)));
-        Runnable reopen = () -> host.showOtherCluster(cluster.session().access());
+        Runnable reopen = () -> host.showOtherCluster(cluster, cluster.session().access());
         stale = new StaleBanner(
                 cluster.session().access().via(),
                 cluster.memberActions(),
@@ -433,7 +433,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 .on(AppCommand.SAVE, center.editor()::save)
                 .toggle(AppCommand.COMPARE, center.editor().comparingProperty(), center::toggleComparison)
                 .on(AppCommand.REVERT, editor()::revert)
-                .on(AppCommand.OTHER_API, host::showOtherApi)
+                .on(AppCommand.OTHER_API, () -> host.showOtherApi(this))
                 .on(AppCommand.COPY_TO_OTHER_API, () -> copyToOtherApi(host))
                 .on(AppCommand.COPY_TO_CLUSTER, () -> copyToCluster(host))
                 .on(AppCommand.RECONNECT, cluster.session()::reconnect)
@@ -473,7 +473,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     /** Copies keys to the other API. The destination page runs the copy, so that its journal records the writes. */
     private void copyToOtherApi(PagesHost host) {
         KeyScope scope = KeyScope.of(cluster.selection());
-        host.onOtherApi(other -> {
+        host.onOtherApi(this, other -> {
             other.availability.forgetAlarms();
             other.operations.copyFrom(scope);
         });

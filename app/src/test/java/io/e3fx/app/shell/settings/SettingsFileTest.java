@@ -204,7 +204,8 @@ class SettingsFileTest {
                         Map.of(
                                 "id",
                                 new Browsing(
-                                        List.of(TreePath.of("/open")), Map.of(TreePath.ROOT, List.of("a.b", "c"))))));
+                                        List.of(TreePath.of("/open")), Map.of(TreePath.ROOT, List.of("a.b", "c"))))),
+                "open:1");
         SettingsFile file = new SettingsFile(folder.resolve("new"));
         file.save(settings);
         assertThat(file.load()).isEqualTo(new SettingsFile.Loaded(settings, Optional.empty()));
@@ -357,7 +358,8 @@ class SettingsFileTest {
                                         ProductionMarks.NONE.with(List.of("http://p:2379")),
                                         Map.of(),
                                         Map.of(),
-                                        Map.of())),
+                                        Map.of()),
+                                ""),
                         Optional.empty()));
     }
 
@@ -396,6 +398,13 @@ class SettingsFileTest {
 
     private static Settings with(Settings base, KnownClusters clusters) {
         return new Settings(
-                base.preferences(), base.bounds(), base.dividers(), base.wrapping(), true, base.exports(), clusters);
+                base.preferences(),
+                base.bounds(),
+                base.dividers(),
+                base.wrapping(),
+                true,
+                base.exports(),
+                clusters,
+                "");
     }
 }

@@ -1,0 +1,134 @@
+package io.e3fx.app.shell;
+
+import io.e3fx.app.connect.ConnectForm;
+import io.e3fx.app.connect.Connection;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.shell.settings.OpenCluster;
+import io.e3fx.client.Credentials;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The state of a remote cluster's tab. Immutable.
+ *
+ * @param connection the tab's name and colour, and the form with which it has connected
+ * @param access where the tab is connected, as whom, and with which protections
+ * @param pending an edit for which the tab has yet to reconnect
+ */
+record RemoteTab(Connection connection, ConnectionSettings access, Optional<Edit> pending) {
+
+    /**
+     * An edit that needs a new connection.
+     *
+     * @param isPrepared whether its passwords and files have been read, so that only a dialog or a task delays it
+     */
+    record Edit(ConnectForm form, boolean isPrepared) {}
+
+    RemoteTab(Connection connection, ConnectionSettings access) {
+        this(connection, access, Optional.empty());
+    }
+
+    String name() {
+        return connection.name();
+    }
+
+    /** Returns the name, unless that now means another place than where the tab is connected. */
+    String title() {
+        return name().isEmpty() || pending.isPresent() ? access.title() : name();
+    }
+
+    /** Whether this is the connection's tab. A sign-in does not change that. */
+    boolean isOf(Connection other) {
+        ConnectForm form = pending.map(Edit::form).orElse(connection.form());
+        return name().equals(other.name()) && form.connectsLike(other.form());
+    }
+
+    /** Returns a connection that reopens what the tab shows, with its passwords. */
+    Connection asConnection() {
+        Connection shown = connection.with(access);
+        String password = access.credentials().map(Credentials::password).orElse("");
+        return shown.with(
+                shown.form().withPasswords(password, connection.form().files().password()));
+    }
+
+    /** Whether the addresses are all that it takes to open the tab again. The production mark is stored by address. */
+    boolean reopensByAddress(char defaultSeparator) {
+        ConnectForm form = asConnection().form();
+        return name().isEmpty()
+                && !form.cautions().contains(WriteCaution.READ_ONLY)
+                && form.connectsLike(ConnectForm.of(form.addresses(), defaultSeparator));
+    }
+
+    /** Returns the state of a second tab, in which another user has signed in. */
+    RemoteTab openedAs(ConnectionSettings other) {
+        RemoteTab tab = new RemoteTab(connection, other);
+        return pending.isPresent()
+                ? tab.unsaved()
+                : new RemoteTab(tab.choices(connection).applyTo(connection), other);
+    }
+
+    RemoteTab showing(ConnectionSettings shown) {
+        return new RemoteTab(connection, shown, pending);
+    }
+
+    /** Returns the tab without its name and its pending edit. */
+    RemoteTab unsaved() {
+        return new RemoteTab(asConnection().named(""), access);
+    }
+
+    /**
+     * Returns the tab after an edit of its saved connection.
+     *
+     * @param old has the passwords that the dialog showed
+     * @param now has the passwords that the user left there
+     */
+    RemoteTab edited(Connection old, Connection now) {
+        OpenCluster.Saved choices = choices(old);
+        boolean keepsLogin = old.form().user().equals(now.form().user())
+                && old.form().start().equals(now.form().start());
+        ConnectForm wanted =
+                withKnownPasswords(keepsLogin ? choices.applyTo(now).form() : now.form(), old.form());
+        boolean staysConnected = pending.isEmpty()
+                && wanted.connectsLike(choices.applyTo(connection).form())
+                && wanted.password().equals(newestForm().password());
+        if (!staysConnected) {
+            return awaiting(now.with(wanted), false);
+        }
+        ConnectForm form = keepsLogin ? connection.form().withCautions(wanted.cautions()) : wanted;
+        return new RemoteTab(now.with(form), access.withCautions(wanted.cautions()));
+    }
+
+    /** Makes the edit pending. It may be meant for another cluster, so it lifts no protection of this one. */
+    RemoteTab awaiting(Connection edited, boolean isPrepared) {
+        ConnectForm form = connection.form().withCautions(access.cautions()).withReadOnlyOf(edited.form());
+        return new RemoteTab(
+                edited.with(form),
+                access.withCautions(form.cautions()),
+                Optional.of(new Edit(edited.form(), isPrepared)));
+    }
+
+    OpenCluster stored(List<Connection> saved) {
+        return OpenCluster.find(name(), saved)
+                .<OpenCluster>map(this::choices)
+                .orElseGet(() -> new OpenCluster.Unsaved(asConnection().named(pending.isEmpty() ? name() : "")));
+    }
+
+    /** Fills in the tab's passwords, unless the user has replaced or removed those that were shown. */
+    private ConnectForm withKnownPasswords(ConnectForm wanted, ConnectForm shown) {
+        ConnectForm known = newestForm();
+        String shownPassword = wanted.hasUserOf(shown) ? shown.password() : "";
+        boolean reusesPassword = wanted.password().equals(shownPassword) && wanted.mayReusePasswordOf(known);
+        String password = reusesPassword ? known.password() : wanted.password();
+        ConnectForm.Files files = wanted.files().password().isEmpty() ? known.files() : wanted.files();
+        return wanted.withPasswords(wanted.user().isBlank() ? "" : password, files.password());
+    }
+
+    private OpenCluster.Saved choices(Connection saved) {
+        return OpenCluster.Saved.of(asConnection().with(newestForm()), saved);
+    }
+
+    private ConnectForm newestForm() {
+        return pending.map(Edit::form).orElseGet(() -> asConnection().form());
+    }
+}

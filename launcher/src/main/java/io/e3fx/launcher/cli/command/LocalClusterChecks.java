@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Looks up endpoints among the user's local clusters. If those cannot be read, only the endpoints that e3fx has set are rejected. */
+/** Looks up endpoints among the user's local clusters. If this process has no access to those, it uses the endpoints as they are. */
 public record LocalClusterChecks(Console console, Map<String, String> environment) implements LocalChecks {
 
     @Override

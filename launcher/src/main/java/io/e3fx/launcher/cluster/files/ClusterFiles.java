@@ -21,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The launcher's files in a cluster's directory. Each is written atomically.
@@ -127,6 +128,13 @@ public final class ClusterFiles {
     /** Returns whether the cluster record exists, even if it is corrupt. */
     public boolean exists() {
         return Files.exists(state) || Files.exists(stateBackup);
+    }
+
+    /** Whether this process can read the cluster's state, or can see that the cluster was deleted from its home. */
+    public boolean isAccessible() {
+        Path clusters = folder.getParent();
+        boolean seesHome = clusters != null && Files.isDirectory(clusters);
+        return seesHome && Stream.of(state, processes).allMatch(file -> Files.isReadable(file) || Files.notExists(file));
     }
 
     /** Returns the files that are kept when the data is deleted: the cluster record, secrets and settings. */

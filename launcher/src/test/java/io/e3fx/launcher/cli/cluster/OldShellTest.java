@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the commands with the variables of {@code env}, after another server has taken the cluster's port. */
 class OldShellTest {
@@ -77,6 +78,30 @@ class OldShellTest {
 
         assertThat(run("ctl --no-sync rm /a").err()).containsOnlyOnce("omitted").contains("omitted " + address);
         assertThat(requests).hasValue(0);
+    }
+
+    @Test
+    void originNeedsNoQuotes() {
+        assertThat(EndpointsOrigin.value(address.toString(), Path.of("Application Support", "Ann's 100% $#")))
+                .matches("[\\w.-]+");
+    }
+
+    @Test
+    void readsTheOriginOfRelease160() {
+        shell.put(EndpointsOrigin.VARIABLE, "%x:%s".formatted(address.toString().hashCode(), cluster.folder()));
+
+        assertRejected("etcdctl del a", 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "!"})
+    void usesTheEndpointsIfTheHomeIsNotVisibleOrTheOriginIsInvalid(String suffix, @TempDir Path container) {
+        Path absent = container.resolve("host/clusters/demo");
+        shell.put(EndpointsOrigin.VARIABLE, EndpointsOrigin.value(address.toString(), absent) + suffix);
+        shell.put("E3FX_HOME", container.toString());
+
+        assertThat(run("ctl rm /a").err()).doesNotContain("e3fx env");
+        assertThat(requests).hasPositiveValue();
     }
 
     @Test

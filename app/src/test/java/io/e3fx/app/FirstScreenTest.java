@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
+import io.e3fx.app.local.LocalClusterControl;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.testkit.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -83,6 +87,20 @@ class FirstScreenTest extends KitWindow {
 
         writeV2Key();
         driver.requireLive(ApiVersion.V2);
+    }
+
+    @Test
+    void resetWithoutAnOpenTabReturnsToV3() throws Exception {
+        LocalClusterControl.create(control.folder(), ClusterSpec.of(3, FreePorts.next()));
+        driver.switchTo(ApiVersion.V2);
+        driver.choose(AppCommand.CLOSE_TAB);
+        assertThat(driver.hasWorkspace()).isFalse();
+
+        driver.choose(AppCommand.RESET_LOCAL);
+        driver.click("Reset default");
+        driver.advance(POLLS);
+
+        driver.requireLive(ApiVersion.V3);
     }
 
     @Test

@@ -55,6 +55,9 @@ final class LocalCommands implements LocalRow.Actions {
         /** Reports the key of each v2 and v3 draft of the cluster. */
         void readDrafts(LocalViewModel cluster, Consumer<List<TreePath>> done);
 
+        /** Makes the cluster's next tab select its keyspace as that of a new cluster does. */
+        void forgetKeyspace(LocalViewModel cluster);
+
         /** Closes the tabs of a deleted cluster, and deletes its drafts and settings. */
         void forget(LocalViewModel cluster);
     }
@@ -244,6 +247,7 @@ final class LocalCommands implements LocalRow.Actions {
                     cluster.reset(problem -> {
                         done.accept(problem);
                         if (problem.isEmpty()) {
+                            place.forgetKeyspace(cluster);
                             host.toast(texts.get("resetCluster.done", cluster.name()));
                             if (wasRunning) {
                                 start(cluster);

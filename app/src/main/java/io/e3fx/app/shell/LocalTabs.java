@@ -133,6 +133,11 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
     }
 
     @Override
+    public void forgetKeyspace(LocalViewModel cluster) {
+        access(cluster).ifPresent(settingsStore::forgetKeyspace);
+    }
+
+    @Override
     public void forget(LocalViewModel cluster) {
         pagesOf(cluster).forEach(window.tabs()::close);
         for (String id : connection(cluster).storageIds()) {
@@ -234,7 +239,7 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
                 isMain ? access(cluster) : Optional.of(connection(cluster).bind(old.access()));
         boolean returnsToV3 = isMain && connection(cluster).isOutdated(old.access());
         if (returnsToV3) {
-            settingsStore.forgetKeyspace(old.access());
+            forgetKeyspace(cluster);
         }
         ApiVersion api = returnsToV3 ? ApiVersion.V3 : old.access().api();
         access.ifPresent(next -> window.tabs().replace(old, () -> window.pages(next.with(api), cluster)));

@@ -85,6 +85,11 @@ final class KitClusterControl implements ClusterControl {
         isDeleted = true;
     }
 
+    /** Changes only what is reported of the member's process. */
+    void report(String member, ProcessState state) {
+        statuses.put(member, state);
+    }
+
     void crash(ProcessState.Failed failure) {
         for (TestMember member : cluster.members()) {
             member.kill();

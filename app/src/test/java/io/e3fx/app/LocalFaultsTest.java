@@ -272,7 +272,7 @@ class LocalFaultsTest extends KitWindow {
         try (Session session = new Session(
                 ConnectionSettings.of(List.of(cluster.member("m2").endpoint())).withEnvironment(kit.environment()),
                 updates::add,
-                seen::add,
+                poll -> seen.add(poll.cluster()),
                 _ -> {})) {
             session.start();
             driver.expect("live", () -> updates.stream().anyMatch(WatchUpdate.Live.class::isInstance));

@@ -64,6 +64,7 @@ class OverviewWindowTest extends KitWindow {
         List<String> titles = List.of("Term", "Raft index", "Revision");
         titles.forEach(title -> assertThat(column(title)).hasSize(3).allMatch(text -> text.matches("\\d+")));
         assertThat(driver.count(".member-strip .member-chip")).isZero();
+        assertThat(driver.texts()).noneMatch(text -> text.matches("Raft index \\d+"));
 
         cluster.member("m3").kill();
         driver.advance(Duration.ofSeconds(3));

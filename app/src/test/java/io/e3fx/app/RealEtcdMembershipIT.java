@@ -132,7 +132,10 @@ class RealEtcdMembershipIT {
             ports.add(FreePorts.next());
         }
         session = new Session(
-                ConnectionSettings.of(List.of(endpoint(0))).with(ApiVersion.V3), _ -> {}, polls::add, _ -> {});
+                ConnectionSettings.of(List.of(endpoint(0))).with(ApiVersion.V3),
+                _ -> {},
+                poll -> polls.add(poll.cluster()),
+                _ -> {});
         for (int i = 0; i < voters; i++) {
             launch(
                     i,

@@ -47,7 +47,7 @@ class RealEtcdProbesIT {
                                         AddressMap.NONE)
                                 .with(ApiVersion.V3),
                         _ -> {},
-                        polls::add,
+                        poll -> polls.add(poll.cluster()),
                         _ -> {})) {
             session.start();
             Optional<MemberFacts> facts = Optional.empty();

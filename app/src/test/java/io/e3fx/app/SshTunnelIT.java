@@ -271,7 +271,7 @@ class SshTunnelIT {
     void sessionReconnectsThroughTunnelAndStopsSshOnClose() throws Exception {
         ConnectionSettings access = access("plain", secure.url()).with(ApiVersion.V3);
         BlockingQueue<ObservedCluster> polls = new LinkedBlockingQueue<>();
-        try (Session session = new Session(access, _ -> {}, polls::add, _ -> {})) {
+        try (Session session = new Session(access, _ -> {}, poll -> polls.add(poll.cluster()), _ -> {})) {
             assertThat(access.via().orElseThrow().open()).isEmpty();
             session.start();
             Optional<MemberFacts> facts = Optional.empty();

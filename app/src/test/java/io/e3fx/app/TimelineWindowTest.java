@@ -9,6 +9,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.testkit.SentRequest;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
+import javafx.scene.control.TableColumn;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.junit.jupiter.api.Test;
@@ -30,11 +32,13 @@ import org.testfx.api.FxRobot;
 class TimelineWindowTest extends KitWindow {
 
     private TimelineChart chart;
+    private KitClusterControl control;
 
     @Override
     ClusterControl localCluster(Path folder, ClusterTexts texts) {
         cluster = kit.cluster(3);
-        return new KitClusterControl(folder, cluster, kit.clock());
+        control = new KitClusterControl(folder, cluster, kit.clock());
+        return control;
     }
 
     @Test
@@ -160,6 +164,41 @@ class TimelineWindowTest extends KitWindow {
     }
 
     @Test
+    void columnsStayInPlaceDuringAFailover() {
+        openQuietOverview();
+        String leader = leader();
+        List<Double> before = columnWidths();
+
+        control.report(leader, new ProcessState.Stopping(0));
+        driver.advance(Duration.ofSeconds(3));
+        assertThat(driver.showsPartly("Stopping")).isTrue();
+        assertThat(columnWidths()).isEqualTo(before);
+
+        execute(new ClusterCommand.Kill(leader), Duration.ofSeconds(3));
+        assertThat(columnWidths()).isEqualTo(before);
+
+        execute(new ClusterCommand.Pause(leader()), Duration.ofSeconds(6));
+        assertThat(columnWidths()).isEqualTo(before);
+    }
+
+    @Test
+    void outageDoesNotGrowWhileTheClusterIsStopped() {
+        openQuietOverview();
+        execute(new ClusterCommand.Kill("m3"), Duration.ofSeconds(1));
+        execute(new ClusterCommand.Kill("m2"), Duration.ofSeconds(3));
+        driver.open("timeline");
+        execute(new ClusterCommand.Down(), Duration.ofSeconds(3));
+        List<?> atStop = events();
+
+        driver.advance(Duration.ofSeconds(5));
+        assertThat(events()).isEqualTo(atStop);
+
+        execute(new ClusterCommand.Start(List.of("m1", "m2", "m3")), Duration.ofSeconds(5));
+        chart = driver.robot().lookup("#timeline-chart").query();
+        driver.expect("the probe runs again", () -> readout().contains("Write latency"));
+    }
+
+    @Test
     void faultSendsNoProbeIfProbingIsDisabled() {
         openQuietOverview();
         driver.open("timeline");
@@ -205,6 +244,16 @@ class TimelineWindowTest extends KitWindow {
     private void execute(ClusterCommand command, Duration thenWait) {
         driver.robot().interact(() -> driver.workspace().members().actions().execute(command));
         driver.advance(thenWait);
+    }
+
+    private List<Double> columnWidths() {
+        return FxExtension.onFx(() -> {
+            driver.workspace().applyCss();
+            driver.workspace().layout();
+            return driver.robot().lookup("#members-table").queryTableView().getVisibleLeafColumns().stream()
+                    .map(TableColumn::getWidth)
+                    .toList();
+        });
     }
 
     private String summary() {

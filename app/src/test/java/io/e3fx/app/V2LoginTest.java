@@ -42,7 +42,7 @@ class V2LoginTest {
                                 .withEnvironment(kit.environment())
                                 .withCredentials(root, Accounts.UNKNOWN),
                         updates::add,
-                        views::add,
+                        poll -> views.add(poll.cluster()),
                         requests::add)) {
             admin.auth().putUser("root", "r");
             admin.auth().putUser("other", "o");

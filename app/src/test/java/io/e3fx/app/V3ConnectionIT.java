@@ -337,7 +337,7 @@ class V3ConnectionIT {
     }
 
     private Session open(ConnectionSettings access) {
-        return closeLater(new Session(access, updates::add, views::add, _ -> {}));
+        return closeLater(new Session(access, updates::add, poll -> views.add(poll.cluster()), _ -> {}));
     }
 
     private static void assertPassesTheCheck(ConnectionSettings access) throws InterruptedException {

@@ -332,7 +332,7 @@ class V3ConnectionTest {
     }
 
     private Session open(ConnectionSettings access) {
-        opened = new Session(access, updates::add, views::add, requests::add);
+        opened = new Session(access, updates::add, poll -> views.add(poll.cluster()), requests::add);
         return opened;
     }
 }

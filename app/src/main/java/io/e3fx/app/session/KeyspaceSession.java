@@ -10,6 +10,7 @@ import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
 import io.e3fx.app.session.members.ClusterMembership;
 import io.e3fx.app.session.members.MemberData;
+import io.e3fx.app.session.members.MemberPoll;
 import io.e3fx.app.session.members.MemberReads;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.members.WriteProbe;
@@ -19,7 +20,6 @@ import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.keyspace.task.QuotaGuard;
@@ -51,7 +51,7 @@ public interface KeyspaceSession extends AutoCloseable {
          */
         KeyspaceSession open(
                 Consumer<? super WatchUpdate> feed,
-                Consumer<? super ObservedCluster> members,
+                Consumer<? super MemberPoll> members,
                 Consumer<? super LoggedRequest> requests);
     }
 

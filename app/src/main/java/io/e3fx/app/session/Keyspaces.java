@@ -2,6 +2,7 @@ package io.e3fx.app.session;
 
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.members.MemberPoll;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.session.requests.RequestLog;
@@ -12,7 +13,6 @@ import io.e3fx.client.UnavailableException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.KeyCount;
-import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Defects;
 import io.e3fx.client.transport.Endpoint;
@@ -223,7 +223,7 @@ public final class Keyspaces implements AutoCloseable {
         Opened(
                 ConnectionSettings access,
                 Consumer<? super WatchUpdate> feed,
-                Consumer<? super ObservedCluster> members,
+                Consumer<? super MemberPoll> members,
                 Consumer<? super LoggedRequest> requests) {
             this.requests = requests;
             Consumer<WatchUpdate> observed = update -> {

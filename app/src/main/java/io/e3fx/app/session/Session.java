@@ -13,6 +13,7 @@ import io.e3fx.app.session.maintenance.ClusterMaintenance;
 import io.e3fx.app.session.members.ClusterMembership;
 import io.e3fx.app.session.members.EtcdWriteProbe;
 import io.e3fx.app.session.members.MemberData;
+import io.e3fx.app.session.members.MemberPoll;
 import io.e3fx.app.session.members.MemberPollLoop;
 import io.e3fx.app.session.members.MemberReads;
 import io.e3fx.app.session.members.WatchLoop;
@@ -111,7 +112,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     public Session(
             ConnectionSettings access,
             Consumer<? super WatchUpdate> feed,
-            Consumer<? super ObservedCluster> members,
+            Consumer<? super MemberPoll> members,
             Consumer<? super LoggedRequest> requests) {
         this(access, feed, members, requests, _ -> {});
     }
@@ -120,7 +121,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     Session(
             ConnectionSettings access,
             Consumer<? super WatchUpdate> feed,
-            Consumer<? super ObservedCluster> members,
+            Consumer<? super MemberPoll> members,
             Consumer<? super LoggedRequest> requests,
             Consumer<Map<Endpoint, ObservedState>> observedStates) {
         Scheduler clock = access.scheduler();
@@ -171,9 +172,9 @@ public final class Session implements KeyspaceSession, RawRequests {
         if (access.localId().isPresent()) {
             health.proposeOnlyOnChange();
         }
-        Consumer<ObservedCluster> probing = view -> {
-            lastPoll = view;
-            probe(view);
+        Consumer<MemberPoll> probing = polled -> {
+            lastPoll = polled.cluster();
+            probe(polled.cluster());
             cluster.diverged(health.evidence().survey().divergedRevisions().keySet());
         };
         this.poll = new MemberPollLoop(
@@ -189,7 +190,10 @@ public final class Session implements KeyspaceSession, RawRequests {
                 () -> Polling.supervise(
                         clock, watch, problem -> feed.accept(new WatchUpdate.Stale(problem, clock.instant()))),
                 () -> Polling.supervise(
-                        clock, poll, problem -> members.accept(new ObservedCluster(List.of(), Optional.of(problem)))));
+                        clock,
+                        poll,
+                        problem -> members.accept(
+                                MemberPoll.at(clock.instant(), new ObservedCluster(List.of(), Optional.of(problem))))));
         this.tunnel = access.hold();
     }
 

@@ -84,8 +84,11 @@ final class Cell implements AutoCloseable {
         twinAtStart = twinStore();
         ConnectionSettings access = new ConnectionSettings(
                 fixture.endpoints(), fixture.restrictedUser(), Optional.empty(), AddressMap.NONE);
-        session =
-                new Session(access.with(ApiVersion.V3).withEnvironment(kit.environment()), _ -> {}, view::set, _ -> {});
+        session = new Session(
+                access.with(ApiVersion.V3).withEnvironment(kit.environment()),
+                _ -> {},
+                poll -> view.set(poll.cluster()),
+                _ -> {});
         // Refuse the metrics requests that the session sends at startup. No feature under test uses the metrics, and
         // rendering them for every test case is slow.
         cluster()

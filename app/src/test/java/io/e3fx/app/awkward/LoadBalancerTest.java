@@ -146,8 +146,11 @@ class LoadBalancerTest {
     private void connect(List<Endpoint> addresses) {
         cluster.traffic().beforeEach(SentRequest.named("Defragment"), request -> defragmented.add(request.member()));
         var access = new ConnectionSettings(addresses, Optional.empty(), Optional.empty(), AddressMap.NONE);
-        session =
-                new Session(access.with(ApiVersion.V3).withEnvironment(kit.environment()), _ -> {}, view::set, _ -> {});
+        session = new Session(
+                access.with(ApiVersion.V3).withEnvironment(kit.environment()),
+                _ -> {},
+                poll -> view.set(poll.cluster()),
+                _ -> {});
         session.start();
         kit.clock().advance(Duration.ofSeconds(2));
     }

@@ -49,7 +49,7 @@ class MemberAddressesIT {
             mapping.connect(member.port());
             Endpoint entered = Endpoint.parse(mapping.url());
             ConnectionSettings access = ConnectionSettings.of(List.of(entered)).with(ApiVersion.V3);
-            try (Session session = new Session(access, _ -> {}, views::add, _ -> {})) {
+            try (Session session = new Session(access, _ -> {}, poll -> views.add(poll.cluster()), _ -> {})) {
                 session.start();
 
                 ObservedMember leader = await(ObservedState.LEADER);

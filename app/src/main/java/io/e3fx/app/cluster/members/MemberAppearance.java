@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 
 /** The icon, text and colour for a member's role or state. */
@@ -84,6 +85,23 @@ public record MemberAppearance(Icon icon, String label, String styleClass) {
         return member.downSince()
                 .map(since -> texts.get("role.downSince", Durations.text(Duration.between(since, now))))
                 .orElseGet(() -> texts.get("role.down"));
+    }
+
+    /** Returns the labels that a local member can pass through in a failover. */
+    static List<String> failoverLabels(Texts texts) {
+        return Stream.of(
+                        "role.leader",
+                        "role.follower",
+                        "role.leaderless",
+                        "role.isolated",
+                        "role.paused",
+                        "role.silent",
+                        "role.starting",
+                        "role.stopping",
+                        "role.killed",
+                        "badge.stopped")
+                .map(texts::get)
+                .toList();
     }
 
     MemberAppearance asLeader(Texts texts) {

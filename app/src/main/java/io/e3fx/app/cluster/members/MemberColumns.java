@@ -17,7 +17,8 @@ final class MemberColumns {
     private static final double PADDING = 26;
     private static final double HEADER_PADDING = 2;
     private static final double SHORTENED_NAME_WIDTH = 130;
-    private static final Map<String, Integer> GRAPHIC_WIDTHS = Map.of("role", 35, "bytes", 52);
+    private static final int ROLE_GRAPHIC_WIDTH = 35;
+    private static final Map<String, Integer> GRAPHIC_WIDTHS = Map.of("role", ROLE_GRAPHIC_WIDTH, "bytes", 52);
 
     /** The columns that a narrow table may omit, the most useful first. The member's details have their values too. */
     private static final List<String> OPTIONAL =
@@ -25,13 +26,17 @@ final class MemberColumns {
 
     private MemberColumns() {}
 
-    static void fit(TableView<MemberRow.Cells> table, Font font) {
+    /** Fits the columns. The role column also has space for {@code otherRoles}, so that those move nothing. */
+    static void fit(TableView<MemberRow.Cells> table, List<String> otherRoles, Font font) {
         double spare = table.getWidth() - table.snappedLeftInset() - table.snappedRightInset();
         if (spare <= 0) {
             return;
         }
         // The name and the role always stay. If even they do not fit, a long name is shortened, and then the role.
         double role = width(column(table, "role"), font);
+        for (String other : otherRoles) {
+            role = Math.max(role, zoomed(ROLE_GRAPHIC_WIDTH, font) + width(other, font));
+        }
         double maxName = Math.max(spare - role, Math.min(spare, zoomed(SHORTENED_NAME_WIDTH, font)));
         double name = Math.min(width(column(table, "name"), font), maxName);
         boolean isChanged = resize(column(table, "name"), name);

@@ -195,8 +195,8 @@ public final class MemberStrip extends HBox implements AutoCloseable {
         quorum.setText(
                 isKnown ? texts.get(count, cluster.upCount(), cluster.members().size()) : "");
         Nodes.toggleStyleClass(quorum, "bad", isKnown && !cluster.hasQuorum());
-        raftIndex.setText(number("members.raftIndex", cluster.raftIndex()));
         boolean isInTable = model.tableShownProperty().get();
+        raftIndex.setText(isInTable ? "" : number("members.raftIndex", cluster.raftIndex()));
         term.setText(isInTable ? "" : number("members.term", cluster.raftTerm()));
         long watched = watchedRevision.getAsLong();
         OptionalLong revision =

@@ -252,7 +252,7 @@ public final class MembersView extends VBox {
         // The rows must not scroll away from their buttons.
         double headerHeight = buttonRows.snappedTopInset();
         table.setPrefHeight(headerHeight + 1 + table.getFixedCellSize() * Math.max(1, cards.size()));
-        MemberColumns.fit(table, fontSample.getFont());
+        MemberColumns.fit(table, MemberAppearance.failoverLabels(ui.texts()), fontSample.getFont());
         if (table.selected().isEmpty()) {
             // JavaFX focuses the first row, which would look selected, and which Down would skip.
             table.getFocusModel().focus(-1);

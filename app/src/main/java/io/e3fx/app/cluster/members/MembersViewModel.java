@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.members;
 
+import io.e3fx.app.session.members.MemberPoll;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
@@ -9,17 +10,20 @@ import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.MembershipChange;
 import io.e3fx.launcher.health.KnownCause;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.util.Subscription;
 
 /** The members as of the last poll, and the actions on them. Confined to the FX thread. */
 public final class MembersViewModel {
@@ -73,6 +77,7 @@ public final class MembersViewModel {
     }
 
     private final MemberActions actions;
+    private final List<Consumer<MemberPoll>> pollListeners = new ArrayList<>();
     private final BooleanProperty tableShown = new SimpleBooleanProperty();
     private final ReadOnlyObjectWrapper<ObservedCluster> cluster = new ReadOnlyObjectWrapper<>(ObservedCluster.NOTHING);
     private final ReadOnlyObjectWrapper<List<Card>> cards = new ReadOnlyObjectWrapper<>(List.of());
@@ -133,14 +138,20 @@ public final class MembersViewModel {
         return causes;
     }
 
-    /** Applies the newest of the given poll results. */
-    public void accept(List<ObservedCluster> views) {
-        ObservedCluster seen = views.getLast();
+    /** Notifies the listener of each poll, once the properties show it. A {@link #refresh} is not a poll. */
+    public Subscription onPoll(Consumer<MemberPoll> listener) {
+        pollListeners.add(listener);
+        return () -> pollListeners.remove(listener);
+    }
+
+    public void accept(MemberPoll poll) {
+        ObservedCluster seen = poll.cluster();
         actions.setResponding(seen.members().stream()
                 .filter(member -> member.observedState().isUp())
                 .map(ObservedMember::name)
                 .collect(Collectors.toSet()));
         show(seen);
+        List.copyOf(pollListeners).forEach(listener -> listener.accept(poll));
     }
 
     private void show(ObservedCluster seen) {
@@ -170,16 +181,17 @@ public final class MembersViewModel {
         show(cluster.get());
     }
 
-    /** How a member is shown. The leader is marked as such even if only its followers can be reached. */
+    /** How a member is shown. A remote leader is marked as such even if only its followers can be reached. */
     MemberAppearance appearance(Card card, Texts texts, Instant now) {
         MemberAppearance own = MemberAppearance.of(card, actions.downtime(), texts, now);
         boolean isReported = cluster.get()
                 .reportedLeader()
                 .filter(leader -> leader.id().equals(card.member().id()))
                 .isPresent();
-        // A follower may still report a leader whose local process has exited or is paused.
-        boolean mayRun = !card.isHalted() && actions.downtime().isEmpty();
-        return isReported && mayRun ? own.asLeader(texts) : own;
+        // The followers still report a leader whose local process is stopping, has exited or is paused.
+        boolean isRemote = card.process().isEmpty() && actions.downtime().isEmpty();
+        boolean responds = card.member().observedState().isUp() && card.isProcess(ProcessState.Running.class);
+        return isReported && (isRemote || responds) ? own.asLeader(texts) : own;
     }
 
     boolean canAdd() {

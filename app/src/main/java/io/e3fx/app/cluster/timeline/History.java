@@ -68,6 +68,7 @@ final class History {
     private @Nullable Observation previous;
     private @Nullable ObservedMember leader;
     private Optional<Instant> lastPoll = Optional.empty();
+    private Optional<Instant> lastPollStart = Optional.empty();
     private Optional<Instant> lastPollBeforeElection = Optional.empty();
     private Instant nextLatency = Instant.MIN;
     private Duration slowestWrite = Duration.ZERO;
@@ -104,15 +105,13 @@ final class History {
                 .forEach(this::add);
         now.cards().forEach(card -> recordMember(now, card));
         now.cluster().reportedLeader().ifPresent(member -> recordLeader(now.at(), member));
-        // The same poll result arrives again whenever a local process starts or stops. Record its metrics only once.
-        if (previous == null || !previous.cluster().equals(now.cluster())) {
-            recordMetrics(now);
-            previous = now;
-        }
+        recordMetrics(now);
+        previous = now;
         if (!now.cards().isEmpty()) {
             lastPoll = Optional.of(now.at());
+            lastPollStart = Optional.of(now.startedAt());
             if (!hasNewLeader(now)) {
-                lastPollBeforeElection = lastPoll;
+                lastPollBeforeElection = lastPollStart;
             }
         }
         return !events.isEmpty() && !newest.equals(Optional.of(events.getLast()));
@@ -291,7 +290,7 @@ final class History {
                 .map(IssuedCommand::at);
         if (before.map(old -> isSignificantChange(old, role)).orElse(hasJoined)) {
             Instant at = knownTime.orElse(now.at());
-            add(new TimelineEvent.RoleChanged(knownTime.or(() -> lastPoll).orElse(at), at, lane.name(), role));
+            add(new TimelineEvent.RoleChanged(knownTime.or(() -> lastPollStart).orElse(at), at, lane.name(), role));
         }
         if (before.isPresent() && before.get() != role) {
             // If a command caused the role change, the new role starts at the command's time. Otherwise the time of the

@@ -9,8 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The result of one poll of the members. {@code cards} is empty if the member list is unknown. */
+/**
+ * The result of one poll of the members, who responded between {@code startedAt} and {@code at}. {@code cards} is empty
+ * if the member list is unknown.
+ */
 record Observation(
+        Instant startedAt,
         Instant at,
         ObservedCluster cluster,
         List<Card> cards,

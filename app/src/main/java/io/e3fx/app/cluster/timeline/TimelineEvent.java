@@ -12,7 +12,7 @@ sealed interface TimelineEvent {
 
     /**
      * The earliest time at which the event can have happened. For an event that was detected by polling, this is the
-     * time of the last poll before the event.
+     * start of the last poll before the event.
      */
     default Instant earliest() {
         return at();

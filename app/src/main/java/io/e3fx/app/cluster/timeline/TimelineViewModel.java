@@ -4,16 +4,20 @@ import io.e3fx.app.cluster.members.FaultMeter;
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.members.MemberPoll;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.launcher.health.MetricsWindow;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -38,7 +42,9 @@ public final class TimelineViewModel implements FaultMeter, AutoCloseable {
     private Subscription polls = Subscription.EMPTY;
     private Runnable onClusterChanged = () -> {};
     private int shownViewCount;
+    private Instant lastObserved = Instant.MIN;
     private boolean isHidden;
+    private boolean isStopped;
     private boolean isExperimenting;
     private boolean hasQuorum;
 
@@ -62,10 +68,8 @@ public final class TimelineViewModel implements FaultMeter, AutoCloseable {
         polls.unsubscribe();
         history.switchKeyspace();
         session = Optional.of(polling);
-        // Use an invalidation listener rather than a change listener, so that a poll with an unchanged result still
-        // extends the timeline. Read the property first, because only a valid property can be invalidated.
-        var _ = members.cardsProperty().get();
-        polls = members.cardsProperty().subscribe(() -> record(members));
+        polls = members.onPoll(poll -> record(poll, members))
+                .and(members.downtimeProperty().subscribe(downtime -> setStopped(downtime.isPresent())));
         restartProbe();
     }
 
@@ -81,6 +85,19 @@ public final class TimelineViewModel implements FaultMeter, AutoCloseable {
         }
         isHidden = isNowHidden;
         history.setHidden(isHidden);
+        restartProbeUnlessRejected();
+    }
+
+    /** A stopped cluster has no outage to measure, unless an experiment has killed its last member. */
+    private void setStopped(boolean isNowStopped) {
+        boolean wasStopped = isStopped;
+        isStopped = isNowStopped;
+        if (isStopped != wasStopped && !isExperimenting) {
+            restartProbeUnlessRejected();
+        }
+    }
+
+    private void restartProbeUnlessRejected() {
         if (loop.flatMap(ProbeLoop::rejection).isEmpty()) {
             restartProbe();
         }
@@ -89,6 +106,9 @@ public final class TimelineViewModel implements FaultMeter, AutoCloseable {
     /** Keeps the write probe running during an experiment, whichever page is shown. */
     public void setExperimenting(boolean isNowExperimenting) {
         isExperimenting = isNowExperimenting;
+        if (isStopped) {
+            restartProbeUnlessRejected();
+        }
         countShown(0);
     }
 
@@ -135,10 +155,26 @@ public final class TimelineViewModel implements FaultMeter, AutoCloseable {
         loop.ifPresent(probes -> probes.setShown(shownViewCount > 0 || isExperimenting));
     }
 
-    private void record(MembersViewModel members) {
+    /**
+     * Returns the end of the poll, which a busy window receives late. A command that was issued meanwhile moves that time,
+     * because the history records both at once and must not go back.
+     */
+    private Instant timeOf(MemberPoll poll, MembersViewModel members, Instant now) {
+        Stream<Instant> commands = members.cardsProperty().get().stream()
+                .flatMap(card -> members.actions().lastFault(card.member().name()).stream())
+                .map(IssuedCommand::at);
+        return Stream.concat(Stream.of(poll.endedAt(), lastObserved), commands)
+                .filter(time -> !time.isAfter(now))
+                .max(Comparator.naturalOrder())
+                .orElse(now);
+    }
+
+    private void record(MemberPoll poll, MembersViewModel members) {
         Instant now = clock.instant();
+        lastObserved = timeOf(poll, members, now);
         boolean hasChanged = history.record(new Observation(
-                now,
+                poll.startedAt(),
+                lastObserved,
                 members.clusterProperty().get(),
                 members.cardsProperty().get(),
                 members.actions().faults(),
@@ -180,8 +216,8 @@ public final class TimelineViewModel implements FaultMeter, AutoCloseable {
             probes.drain().forEach(history::record);
         });
         rejection.set(Optional.empty());
-        loop = session.filter(
-                        open -> probing.get() && !isHidden && open.writeRule().allowsWrites())
+        boolean isWanted = probing.get() && !isHidden && (!isStopped || isExperimenting);
+        loop = session.filter(open -> isWanted && open.writeRule().allowsWrites())
                 .flatMap(KeyspaceSession::writeProbe)
                 .map(probe -> new ProbeLoop(probe, clock));
         countShown(0);

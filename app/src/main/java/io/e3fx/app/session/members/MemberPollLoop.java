@@ -11,6 +11,7 @@ import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.members.PeerConnections;
 import io.e3fx.client.members.TwinCheck;
 import io.e3fx.client.transport.Endpoint;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -28,7 +29,7 @@ public final class MemberPollLoop implements Runnable {
     private final WatchLoop watch;
     private final PollPace pace;
     private final ExecutorService executor;
-    private final Consumer<? super ObservedCluster> sink;
+    private final Consumer<? super MemberPoll> sink;
     private final Consumer<? super Map<Endpoint, ObservedState>> stateListener;
     private final MemberPoller poller;
     private final MemberObserver observer;
@@ -53,7 +54,7 @@ public final class MemberPollLoop implements Runnable {
             TwinCheck twins,
             PeerConnections.Metrics metrics,
             ExecutorService executor,
-            Consumer<? super ObservedCluster> sink,
+            Consumer<? super MemberPoll> sink,
             Consumer<? super Map<Endpoint, ObservedState>> stateListener) {
 
         this.access = access;
@@ -74,6 +75,7 @@ public final class MemberPollLoop implements Runnable {
             while (!Thread.currentThread().isInterrupted()) {
                 awaitResumed();
                 long startNanos = access.scheduler().nanoTime();
+                Instant startedAt = access.scheduler().instant();
                 boolean wasDenied = isDenied;
                 // Skip polling if the credentials were rejected and not even the member list could be read. Polling
                 // resumes when the user reconnects.
@@ -85,7 +87,7 @@ public final class MemberPollLoop implements Runnable {
                     watch.closeStream();
                 }
                 watch.polled(view.etcdIndex().orElse(0));
-                sink.accept(view);
+                sink.accept(new MemberPoll(view, startedAt, access.scheduler().instant()));
                 pace.awaitNext(view, access.scheduler().since(startNanos));
             }
         } catch (InterruptedException _) {

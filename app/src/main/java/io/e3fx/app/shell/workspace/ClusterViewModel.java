@@ -24,6 +24,7 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.session.connection.LocalLogin;
 import io.e3fx.app.session.connection.Trait;
+import io.e3fx.app.session.members.MemberPoll;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.ui.Background;
@@ -31,7 +32,6 @@ import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.Event;
@@ -103,10 +103,10 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
 
         FxMailbox mailbox = context.background().mailbox();
         FxBatch<WatchUpdate> updates = FxBatch.throttled(mailbox, this::acceptWatchUpdates);
-        FxBatch<ObservedCluster> views = new FxBatch<>(mailbox, members::accept);
+        FxBatch<MemberPoll> polls = new FxBatch<>(mailbox, batch -> batch.forEach(members::accept));
         FxBatch<LoggedRequest> sent =
                 new FxBatch<>(mailbox, batch -> requestListeners.forEach(listener -> listener.accept(batch)));
-        session = opener.open(updates::add, views::add, sent::add);
+        session = opener.open(updates::add, polls::add, sent::add);
         background = context.background();
         guard = new KubernetesGuard(session.sampler(), () -> mailbox.post(this::showGuard));
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.FakeControl;
 import io.e3fx.app.local.LocalViewModel;
+import io.e3fx.app.session.members.MemberPoll;
 import io.e3fx.app.session.members.ObservedMembers;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
@@ -51,11 +52,13 @@ class MemberStripTest {
         // Use a new stage, because resizing the shared one would affect later tests.
         stage = new Stage();
         view = new MemberStrip(model, () -> 0, opened::incrementAndGet, Texts.load(), () -> now);
-        model.accept(List.of(new ObservedCluster(
-                List.of(
-                        member("etcd1", ObservedMember.ObservedState.LEADER),
-                        member("etcd2", ObservedMember.ObservedState.DOWN)),
-                Optional.empty())));
+        model.accept(MemberPoll.at(
+                Instant.EPOCH,
+                new ObservedCluster(
+                        List.of(
+                                member("etcd1", ObservedMember.ObservedState.LEADER),
+                                member("etcd2", ObservedMember.ObservedState.DOWN)),
+                        Optional.empty())));
         stage.setScene(new Scene(new VBox(view)));
         stage.setWidth(1000);
         stage.setHeight(800);
@@ -93,7 +96,7 @@ class MemberStripTest {
                         i == 4 ? ObservedMember.ObservedState.LEADER : ObservedMember.ObservedState.FOLLOWER))
                 .toList();
         robot.interact(() -> {
-            model.accept(List.of(new ObservedCluster(members, Optional.empty())));
+            model.accept(MemberPoll.at(Instant.EPOCH, new ObservedCluster(members, Optional.empty())));
             view.applyCss();
             for (int width = 1500; width >= 380; width -= 20) {
                 view.resize(width, view.getHeight());
@@ -124,8 +127,10 @@ class MemberStripTest {
                 false,
                 Optional.empty(),
                 new MemberRoute(MemberRoute.Kind.ADVERTISED, List.of(), List.of(), MemberRoute.Report.LEADER));
-        List<ObservedCluster> poll = List.of(new ObservedCluster(
-                List.of(reported, member("etcd2", ObservedMember.ObservedState.FOLLOWER)), Optional.empty()));
+        MemberPoll poll = MemberPoll.at(
+                Instant.EPOCH,
+                new ObservedCluster(
+                        List.of(reported, member("etcd2", ObservedMember.ObservedState.FOLLOWER)), Optional.empty()));
         robot.interact(() -> model.accept(poll));
         assertThat(shows(robot, "Leader \u00b7 Not reachable")).isTrue();
 
@@ -159,7 +164,8 @@ class MemberStripTest {
         all.forEach(node -> node.getStyleClass().subscribe(changes::incrementAndGet));
         ObservedCluster same = model.clusterProperty().get();
 
-        robot.interact(() -> model.accept(List.of(new ObservedCluster(same.members(), same.failure()))));
+        robot.interact(
+                () -> model.accept(MemberPoll.at(Instant.EPOCH, new ObservedCluster(same.members(), same.failure()))));
         robot.interact(view::tick);
 
         assertThat(all).hasSizeGreaterThan(20);

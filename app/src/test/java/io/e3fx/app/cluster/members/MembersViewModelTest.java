@@ -2,6 +2,7 @@ package io.e3fx.app.cluster.members;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.session.members.MemberPoll;
 import io.e3fx.client.members.MemberRoute;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
@@ -9,6 +10,7 @@ import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import java.net.URI;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,9 +23,11 @@ class MembersViewModelTest {
     @Test
     void localMemberThatNeverStartedCanBeStarted() {
         MembersViewModel model = new MembersViewModel(new OneStoppedMember());
-        model.accept(List.of(new ObservedCluster(
-                List.of(unstarted("a1", LOCAL_PEER), unstarted("f2", URI.create("http://127.0.0.1:9"))),
-                Optional.empty())));
+        model.accept(MemberPoll.at(
+                Instant.EPOCH,
+                new ObservedCluster(
+                        List.of(unstarted("a1", LOCAL_PEER), unstarted("f2", URI.create("http://127.0.0.1:9"))),
+                        Optional.empty())));
 
         List<MembersViewModel.Card> cards = model.cardsProperty().get();
         assertThat(cards).extracting(card -> card.member().name()).containsExactly("etcd3", "f2");

@@ -306,8 +306,8 @@ class HistoryTest {
         List<Card> cards = cluster.members().stream()
                 .map(member -> new Card(member, Optional.empty(), Optional.empty(), Map.of()))
                 .toList();
-        return history.record(
-                new Observation(at(millis), cluster, cards, faults, name -> Optional.ofNullable(commands.get(name))));
+        return history.record(new Observation(
+                at(millis), at(millis), cluster, cards, faults, name -> Optional.ofNullable(commands.get(name))));
     }
 
     private List<String> events() {

@@ -12,6 +12,7 @@ import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.session.members.MemberPoll;
 import io.e3fx.app.session.members.ObservedMembers;
 import io.e3fx.app.session.members.WriteProbe;
 import io.e3fx.app.ui.FxExtension;
@@ -142,6 +143,7 @@ class TimelineViewTest {
                 model.history()
                         .record(new Observation(
                                 now.minusSeconds(age),
+                                now.minusSeconds(age),
                                 cluster,
                                 cards,
                                 age < 150 ? List.of(partition) : List.of(),
@@ -156,18 +158,46 @@ class TimelineViewTest {
         assertThat(chart.getAccessibleText()).contains("a: Leader", "b: Isolated, Isolation");
     }
 
+    @Test
+    void datesAnElectionByItsPollsEvenIfTheyArriveLate(FxRobot robot) throws Exception {
+        Instant start = clock.instant();
+        ObservedCluster elected = new ObservedCluster(List.of(member("b", ObservedState.LEADER, 2)), Optional.empty());
+        clock.advance(Duration.ofSeconds(5));
+
+        robot.interact(() -> {
+            follow(ACCESS);
+            members.accept(new MemberPoll(cluster(ObservedState.FOLLOWER), start, start.plusSeconds(1)));
+            members.refresh();
+            members.accept(MemberPoll.at(start.plusSeconds(2), elected));
+        });
+
+        assertThat(model.history().events())
+                .contains(new TimelineEvent.Elected(start, start.plusSeconds(2), "b", OptionalLong.of(2)));
+        assertThat(model.history().lanes().getLast().roles().at(start.plusSeconds(2)))
+                .contains(Role.LEADER);
+    }
+
     private void poll() {
-        members.accept(List.of(cluster(ObservedState.FOLLOWER)));
+        members.accept(MemberPoll.at(clock.instant(), cluster(ObservedState.FOLLOWER)));
     }
 
     private static ObservedCluster cluster(ObservedState second) {
-        return new ObservedCluster(List.of(member("a", ObservedState.LEADER), member("b", second)), Optional.empty());
+        return new ObservedCluster(
+                List.of(member("a", ObservedState.LEADER, 1), member("b", second, 1)), Optional.empty());
     }
 
-    private static ObservedMember member(String name, ObservedState observedState) {
+    private static ObservedMember member(String name, ObservedState observedState, long term) {
         OptionalLong one = OptionalLong.of(1);
         return ObservedMembers.of(
-                name, name, Optional.empty(), observedState, one, one, one, Optional.empty(), Optional.empty());
+                name,
+                name,
+                Optional.empty(),
+                observedState,
+                OptionalLong.of(term),
+                one,
+                one,
+                Optional.empty(),
+                Optional.empty());
     }
 
     private void follow(ConnectionSettings access) {

@@ -134,7 +134,8 @@ public final class ClusterFiles {
     public boolean isAccessible() {
         Path clusters = folder.getParent();
         boolean seesHome = clusters != null && Files.isDirectory(clusters);
-        return seesHome && Stream.of(state, processes).allMatch(file -> Files.isReadable(file) || Files.notExists(file));
+        return seesHome
+                && Stream.of(state, processes).allMatch(file -> Files.isReadable(file) || Files.notExists(file));
     }
 
     /** Returns the files that are kept when the data is deleted: the cluster record, secrets and settings. */

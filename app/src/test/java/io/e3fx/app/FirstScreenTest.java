@@ -93,8 +93,9 @@ class FirstScreenTest extends KitWindow {
     void resetWithoutAnOpenTabReturnsToV3() throws Exception {
         LocalClusterControl.create(control.folder(), ClusterSpec.of(3, FreePorts.next()));
         driver.switchTo(ApiVersion.V2);
+        driver.open("overview");
         driver.choose(AppCommand.CLOSE_TAB);
-        assertThat(driver.hasWorkspace()).isFalse();
+        driver.expect("Home", () -> !driver.hasWorkspace());
 
         driver.choose(AppCommand.RESET_LOCAL);
         driver.click("Reset default");

@@ -26,6 +26,7 @@ import javafx.scene.input.KeyEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxRobot;
 
 /** A failover of a local cluster, as the timeline shows it. */
@@ -163,9 +164,13 @@ class TimelineWindowTest extends KitWindow {
         assertThat(summary()).containsPattern("No writes for 4.\\d–4.\\d s from ");
     }
 
-    @Test
-    void columnsStayInPlaceDuringAFailover() {
+    @ParameterizedTest
+    @ValueSource(ints = {680, 1366})
+    void columnsStayInPlaceDuringAFailover(int width) {
         openQuietOverview();
+        driver.robot().interact(() -> driver.workspace().getScene().getWindow().setWidth(width));
+        driver.expect("the new width", () -> driver.workspace().getWidth() == width);
+        driver.expect("the column", () -> driver.shows("Raft index"));
         String leader = leader();
         List<Double> before = columnWidths();
 

@@ -51,8 +51,8 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule packagesUseOnlyWhatTheTableAllows = PackageTable.rule("io.e3fx.app", """
-            .: diagnostics keys.editor keys.events keys.search keys.tree local page session.. shell shell.settings \
-                shell.workspace ui ui.value
+            .: connect diagnostics keys.editor keys.events keys.search keys.tree local page session.. shell \
+                shell.settings shell.workspace ui ui.value
             cluster.activity: keys.tree page session.. ui
             cluster.auth: page session.. ui
             cluster.clients: cluster.members page session.. ui

@@ -30,7 +30,7 @@ public sealed interface ValueWarning {
         }
     }
 
-    /** The new value has a syntax error, whereas the old one, if there is one, is valid. */
+    /** The new value is invalid, whereas the old one, if there is one, could be parsed. */
     record Broken(Format format, FormatCheck.Invalid error) implements ValueWarning {
 
         /** The maximum length of a JSON value that is validated. It is limited because validation blocks the UI. */
@@ -50,7 +50,7 @@ public sealed interface ValueWarning {
             Format format = Format.guess(before);
             return Math.max(before.length(), value.length()) <= maxChars(format)
                             && Formats.check(format, value) instanceof FormatCheck.Invalid error
-                            && Formats.check(format, before) instanceof FormatCheck.Valid
+                            && Formats.checkSyntax(format, before) instanceof FormatCheck.Valid
                             && Format.of(value, format) == format
                     ? Optional.of(new Broken(format, error))
                     : Optional.empty();

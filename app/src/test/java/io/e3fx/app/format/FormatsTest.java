@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FormatsTest {
 
@@ -43,6 +44,23 @@ class FormatsTest {
         assertThat(done(Formats.minify(Format.YAML, value.replaceAll("#.*", "")))
                         .strip())
                 .isEqualTo("{a: 1, b: ['x', {c: d}], t: \"two\\nlines\\n\"}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a: 1\nb: 2\na: 3", "a:\r\n  - a: [a]\r\n'a':", "a: &x 1\nb: *x\na: 1\nb: 2"})
+    void reportsARepeatedYamlKey(String value) {
+        assertThat(Formats.check(Format.YAML, value))
+                .isEqualTo(new FormatCheck.Invalid(3, 1, "Duplicate key \"a\", first defined on line 1"));
+        assertThat(Format.of(value)).isEqualTo(Format.YAML);
+        assertThat(Formats.pretty(Format.YAML, value)).isInstanceOf(Reformatted.Done.class);
+        assertThat(ValueWarning.of(Bytes.of("a: 1\nb: 2"), Bytes.of(value))).isPresent();
+        assertThat(ValueWarning.of(Bytes.of(value), Bytes.of("a: 1\nb: ["))).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a: a\nb: a", "a:\n  a: 1", "- a: 1\n- a: 1", "a: 1\n---\na: 1", "[a, b, a]", "[a]: a\na: 1", "x: &x {a: 1}\ny: {<<: *x, a: 2}"})
+    void acceptsTheSameYamlKeyElsewhere(String value) {
+        assertThat(Formats.check(Format.YAML, value)).isEqualTo(new FormatCheck.Valid());
     }
 
     static List<Arguments> layouts() {

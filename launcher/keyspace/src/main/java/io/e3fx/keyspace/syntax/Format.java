@@ -107,7 +107,7 @@ public enum Format {
     }
 
     private static boolean isWellFormed(Format format, String value) {
-        return !(Formats.check(format, value) instanceof FormatCheck.Invalid);
+        return !(Formats.checkSyntax(format, value) instanceof FormatCheck.Invalid);
     }
 
     /** Whether most unindented lines match the pattern, ignoring comments and document markers. */

@@ -5,6 +5,11 @@ interface FormatRules {
 
     FormatCheck check(String value);
 
+    /** Like {@link #check}, but reports only what keeps the value from being parsed. */
+    default FormatCheck checkSyntax(String value) {
+        return check(value);
+    }
+
     /** Pretty-prints the value, which must be valid. */
     Reformatted pretty(String value);
 

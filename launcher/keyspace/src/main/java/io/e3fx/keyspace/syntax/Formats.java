@@ -3,6 +3,7 @@ package io.e3fx.keyspace.syntax;
 import java.io.Reader;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import tools.jackson.core.JacksonException;
@@ -34,12 +35,21 @@ public final class Formats {
         return rules(format).isPresent();
     }
 
+    /** Like {@link #check}, but accepts a repeated YAML key. */
+    public static FormatCheck checkSyntax(Format format, String value) {
+        return checkWith(format, value, FormatRules::checkSyntax);
+    }
+
     public static FormatCheck check(Format format, String value) {
+        return checkWith(format, value, FormatRules::check);
+    }
+
+    private static FormatCheck checkWith(Format format, String value, BiFunction<FormatRules, String, FormatCheck> check) {
         if (value.length() > MAX_CHARACTERS) {
             return new FormatCheck.Unchecked(FormatCheck.Reason.TOO_LARGE);
         }
         return rules(format)
-                .map(rules -> rules.check(value))
+                .map(rules -> check.apply(rules, value))
                 .orElseGet(() -> new FormatCheck.Unchecked(FormatCheck.Reason.NO_RULES));
     }
 
@@ -84,7 +94,7 @@ public final class Formats {
     }
 
     private static Reformatted reformat(Format format, String value, Reformatter reformatter) {
-        return switch (check(format, value)) {
+        return switch (checkSyntax(format, value)) {
             case FormatCheck.Valid _ -> {
                 FormatRules rules = rules(format).orElseThrow();
                 yield verified(rules, value, reformatter.apply(rules, value));
@@ -100,7 +110,7 @@ public final class Formats {
             return result;
         }
         String after = withOriginalLineEndings(value, text);
-        return rules.check(after) instanceof FormatCheck.Valid && rules.isSame(value, after)
+        return rules.checkSyntax(after) instanceof FormatCheck.Valid && rules.isSame(value, after)
                 ? new Reformatted.Done(after)
                 : new Reformatted.Rejected(FormatCheck.Reason.WOULD_CHANGE);
     }

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -71,6 +72,17 @@ final class Yaml implements FormatRules {
 
     @Override
     public FormatCheck check(String value) {
+        RepeatedKeys repeated = new RepeatedKeys();
+        FormatCheck syntax = checkSyntax(value, repeated::accept);
+        return syntax instanceof FormatCheck.Valid ? repeated.first().orElse(syntax) : syntax;
+    }
+
+    @Override
+    public FormatCheck checkSyntax(String value) {
+        return checkSyntax(value, _ -> {});
+    }
+
+    private static FormatCheck checkSyntax(String value, Consumer<Event> listener) {
         try {
             Set<String> anchors = new HashSet<>();
             int depth = 0;
@@ -79,6 +91,7 @@ final class Yaml implements FormatRules {
                 if (problem.isPresent()) {
                     return problem.get();
                 }
+                listener.accept(event);
                 depth += depthChange(event);
                 if (depth > Formats.MAX_DEPTH) {
                     return new FormatCheck.Unchecked(FormatCheck.Reason.TOO_DEEP);

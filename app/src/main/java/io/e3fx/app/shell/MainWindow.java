@@ -145,6 +145,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
         BorderPane root = new BorderPane(
                 tabsWithThemeButton(), new VBox(menu.bar(), diagnostics.banner()), null, statusLine.bar(), null);
         root.getStyleClass().add("window");
+        toasts.keepInside(shown.flatMap(page -> page.map(Workspace::toastArea).orElse(null)));
         StackPane layers = new StackPane(root, palette, toasts);
         Scene scene = new Scene(layers, SettingsStore.WIDTH, SettingsStore.HEIGHT);
         scene.addEventFilter(KeyEvent.KEY_PRESSED, menu::press);

@@ -3,12 +3,16 @@ package io.e3fx.app.shell;
 import atlantafx.base.controls.Notification;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.session.connection.ShownErrors;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.icons.Icon;
 import java.time.Duration;
 import javafx.beans.value.ObservableValue;
+import javafx.geometry.Bounds;
+import javafx.geometry.Insets;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -24,6 +28,8 @@ final class Toasts extends VBox {
     private static final Duration DURATION_WITH_ACTION = Duration.ofSeconds(10);
 
     private static final int MAX_TOASTS = 3;
+    private static final Insets WINDOW_MARGIN = new Insets(0, 20, 52, 0);
+    private static final double PANE_MARGIN = 12;
 
     private final Scheduler scheduler;
 
@@ -32,6 +38,21 @@ final class Toasts extends VBox {
         getStyleClass().add("toasts");
         setAlignment(Pos.BOTTOM_RIGHT);
         setPickOnBounds(false);
+        setMinSize(0, 0);
+    }
+
+    /** Uses the corner of this pane instead of the window's, while there is such a pane on the screen. */
+    void keepInside(ObservableValue<Node> pane) {
+        ObservableValue<Bounds> bounds = pane.flatMap(node -> Nodes.onScreen(node).flatMap(isShown -> isShown ? boundsInScene(node) : null));
+        paddingProperty().bind(bounds.flatMap(area -> layoutBoundsProperty().map(_ -> marginFor(area))).orElse(WINDOW_MARGIN));
+    }
+
+    private static ObservableValue<Bounds> boundsInScene(Node node) {
+        return node.localToSceneTransformProperty().flatMap(toScene -> node.layoutBoundsProperty().map(toScene::transform));
+    }
+
+    private Insets marginFor(Bounds area) {
+        return new Insets(0, getWidth() - area.getMaxX() + PANE_MARGIN, getHeight() - area.getMaxY() + PANE_MARGIN, 0);
     }
 
     void showSuccess(String message) {

@@ -304,6 +304,11 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return panes.banners();
     }
 
+    /** The pane in which toasts cover neither Details nor its button. The value is null if there are no details. */
+    public ObservableValue<Node> toastArea() {
+        return center.hasDetailsProperty().map(hasDetails -> hasDetails ? center : null);
+    }
+
     public CommandTable commands() {
         return commands;
     }

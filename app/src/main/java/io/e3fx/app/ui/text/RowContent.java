@@ -17,6 +17,8 @@ record RowContent(String number, int offset, int column, List<Run> runs) {
     /** For a row longer than this, only the visible part is laid out. */
     private static final int MAX_FULL_LAYOUT_CHARS = 300;
 
+    private static final Optional<String> SYMBOL_STYLE = Optional.of("code-control");
+
     /** Text with a uniform style. */
     record Run(String text, Optional<String> styleClass) {}
 
@@ -45,7 +47,26 @@ record RowContent(String number, int offset, int column, List<Run> runs) {
             offset = start;
         }
         String number = rows.beginsLine(row) ? Integer.toString(rows.line(row) + 1) : "";
-        return new RowContent(number, offset, column, runs(text, offset, end, spans, styleClasses));
+        int spaces = Math.clamp(trailingSpaceStart(rows), offset, end);
+        List<Run> runs = runs(text, offset, spaces, spans, styleClasses);
+        if (spaces < end) {
+            runs.add(new Run(VisibleCharacters.shownSpaces(text, spaces, end), SYMBOL_STYLE));
+        }
+        return new RowContent(number, offset, column, List.copyOf(runs));
+    }
+
+    /** Returns where the spaces at the end of a one-line text start, or the length of any other text. */
+    private static int trailingSpaceStart(Rows rows) {
+        String text = rows.text();
+        int lastRow = rows.count() - (text.endsWith("\n") ? 2 : 1);
+        if (rows.line(lastRow) > 0) {
+            return text.length();
+        }
+        int start = rows.end(lastRow);
+        while (start > 0 && VisibleCharacters.isSpace(text.charAt(start - 1))) {
+            start--;
+        }
+        return start;
     }
 
     private static List<Run> runs(String text, int from, int to, Spans spans, List<String> styleClasses) {
@@ -62,7 +83,7 @@ record RowContent(String number, int offset, int column, List<Run> runs) {
             at = end;
         }
         addWithSymbols(runs, text, at, to, Optional.empty());
-        return List.copyOf(runs);
+        return runs;
     }
 
     /** The same row without colours. */
@@ -97,7 +118,7 @@ record RowContent(String number, int offset, int column, List<Run> runs) {
                 while (end < to && VisibleCharacters.needsSymbol(text.charAt(end))) {
                     end++;
                 }
-                add(runs, text, at, end, Optional.of("code-control"));
+                add(runs, text, at, end, SYMBOL_STYLE);
                 start = end;
                 at = end - 1;
             }

@@ -12,8 +12,18 @@ final class VisibleCharacters {
     private static final char RETURN = '\u21B5';
 
     private static final char OTHER = '\u00A4';
+    private static final char SPACE = '\u00B7';
 
     private VisibleCharacters() {}
+
+    static boolean isSpace(char c) {
+        return c == '\t' || Character.isSpaceChar(c);
+    }
+
+    /** Like {@link #shown}, with a dot for each plain space. Tabs and other spaces stay, because their widths differ. */
+    static String shownSpaces(String text, int from, int to) {
+        return shown(text, from, to).replace(' ', SPACE);
+    }
 
     /** Whether the character is displayed as a symbol. */
     static boolean needsSymbol(char c) {

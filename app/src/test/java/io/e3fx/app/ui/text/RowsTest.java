@@ -13,6 +13,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RowsTest {
 
+    @Test
+    void showsTrailingSpacesOnlyInOneLine() {
+        assertThat(firstRow("a b  ")).containsExactly("a b", "··");
+        assertThat(firstRow("a \n")).containsExactly("a", "·");
+        assertThat(firstRow("a\t")).containsExactly("a", "\t");
+        assertThat(firstRow(" ")).containsExactly("·");
+        assertThat(firstRow("a \nb ")).containsExactly("a ");
+        assertThat(firstRow("\n")).isEmpty();
+        assertThat(firstRow("")).isEmpty();
+    }
+
+    private static List<String> firstRow(String text) {
+        return RowContent.of(Rows.of(text, 80), 0, Spans.none(), List.of(), 0, 80).runs().stream().map(RowContent.Run::text).toList();
+    }
+
     private static List<String> shown(String text, int columns) {
         Rows rows = Rows.of(text, columns);
         List<String> shown = new ArrayList<>();

@@ -33,13 +33,11 @@ public final class CommandTable {
         final List<ObservableValue<Boolean>> conditions = new ArrayList<>();
         final List<ObservableValue<Optional<String>>> denials = new ArrayList<>();
         final ObjectProperty<Optional<String>> denial = new SimpleObjectProperty<>(Optional.empty());
+        final List<Deferral> deferrals = new ArrayList<>();
         Optional<Runnable> action = Optional.empty();
-        Optional<Deferral> deferral = Optional.empty();
 
-        boolean isDeferred() {
-            return allowed.get()
-                    && deferral.isPresent()
-                    && deferral.get().applies().getValue();
+        Optional<Deferral> deferral() {
+            return deferrals.stream().filter(deferral -> allowed.get() && deferral.applies().getValue()).findFirst();
         }
 
         <T> void add(List<ObservableValue<T>> rules, ObservableValue<T> rule) {
@@ -54,7 +52,7 @@ public final class CommandTable {
             offered.set(action.isPresent() && offerConditions.stream().allMatch(ObservableValue::getValue));
             allowed.set(offered.get() && denial.get().isEmpty());
             boolean isReady = allowed.get() && conditions.stream().allMatch(ObservableValue::getValue);
-            enabled.set(isReady || isDeferred());
+            enabled.set(isReady || deferral().isPresent());
         }
     }
 
@@ -93,8 +91,9 @@ public final class CommandTable {
     /** Runs the command if it is enabled. Returns false if this table does not offer the command. */
     public boolean run(AppCommand command) {
         Entry entry = entry(command);
-        if (entry.isDeferred()) {
-            entry.deferral.orElseThrow().queue().accept(() -> run(command));
+        Optional<Deferral> deferral = entry.deferral();
+        if (deferral.isPresent()) {
+            deferral.get().queue().accept(() -> run(command));
         } else if (entry.enabled.get()) {
             beforeRun.accept(command);
             entry.action.orElseThrow().run();
@@ -127,7 +126,7 @@ public final class CommandTable {
      */
     public void deferWhen(AppCommand command, ObservableValue<Boolean> condition, Consumer<Runnable> queue) {
         Entry entry = entry(command);
-        entry.deferral = Optional.of(new Deferral(condition, queue));
+        entry.deferrals.add(new Deferral(condition, queue));
         condition.subscribe(_ -> entry.update());
     }
 

@@ -2,6 +2,7 @@ package io.e3fx.app.page;
 
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.WritePermissions.Target;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 
@@ -45,6 +46,8 @@ public record Needs(
         NO_DRAFT
     }
 
+    private static final Set<Condition> ON_SELECTION = Set.of(Condition.KEYS_SHOWN, Condition.LOADED_KEY, Condition.LOADED_EDITOR);
+
     /** The least that a command on the window needs: no modal dialog is open. */
     public static final Needs NO_DIALOG = of();
 
@@ -68,6 +71,12 @@ public record Needs(
 
     public static Needs of(Need operation, Target target, Condition... conditions) {
         return new Needs(Optional.of(operation), Optional.of(target), Set.of(conditions), false);
+    }
+
+    /** Whether the command acts on the selection or the open key. */
+    public boolean usesSelection() {
+        boolean writesThere = target.isPresent() && target.get() != Target.ANYWHERE;
+        return writesThere || !Collections.disjoint(conditions, ON_SELECTION);
     }
 
     boolean dependsOnCluster() {

@@ -11,12 +11,6 @@ public interface EditorActions {
     /** Deletes the key or directory after confirmation. */
     void delete(KeyNode node);
 
-    /** Whether the cluster has a history from which deleted keys can be restored. */
-    boolean hasHistory();
-
-    /** Asks for confirmation, then restores this key and the keys below it. */
-    void restore(TreePath path);
-
     /** Copies the text to the clipboard and notifies the user. */
     void copy(String text, String what);
 }

@@ -19,7 +19,6 @@ import io.e3fx.app.ui.value.ValuePane;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.nio.charset.Charset;
 import java.util.Optional;
@@ -42,7 +41,6 @@ public final class EditorView extends BorderPane implements AutoCloseable {
 
     private final EditorViewModel model;
     private final EditorPages pages;
-    private final EditorActions actions;
     private final OwnChanges own;
     private final Texts texts;
     private final Function<EtcdException, String> failureMessages;
@@ -58,6 +56,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     private final Finder mergeFinder;
     private final EditorFooter footer;
     private final Subscriptions subscriptions = new Subscriptions();
+    private Function<EditState.Gone, Node> missingView = _ -> new Region();
 
     public EditorView(
             EditorViewModel model,
@@ -66,7 +65,6 @@ public final class EditorView extends BorderPane implements AutoCloseable {
             Function<EtcdException, String> failureMessages,
             OwnChanges own) {
         this.model = model;
-        this.actions = actions;
         this.own = own;
         this.texts = values.texts();
         this.failureMessages = failureMessages;
@@ -124,6 +122,11 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         banner.pane().focus();
     }
 
+    /** Sets what is shown in place of the value of a key that does not exist. */
+    public void setMissingView(Function<EditState.Gone, Node> view) {
+        missingView = view;
+    }
+
     public ValuePane value() {
         return value;
     }
@@ -167,7 +170,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
 
     /** Focuses the visible content: the value, the diff or the merge editor. A loading value gets the focus when it arrives. */
     public void focus() {
-        if (model.stateProperty().get() instanceof EditState.Loading) {
+        EditState state = model.stateProperty().get();
+        if (state instanceof EditState.Loading || state instanceof EditState.Gone) {
             requestFocus();
             return;
         }
@@ -375,16 +379,6 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         return merge;
     }
 
-    private Node[] restoreButtons(TreePath key) {
-        if (!actions.hasHistory()) {
-            return new Node[0];
-        }
-        Button button = Nodes.button(
-                Icon.HISTORY, texts.get("editor.gone.bringBack"), () -> actions.restore(key), Styles.ACCENT);
-        button.setId("bring-back");
-        return new Node[] {button};
-    }
-
     private void showEmpty(EditState state) {
         Nodes.show(footer, false);
         switch (state) {
@@ -400,12 +394,10 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                         Icon.INFO,
                         texts.get("editor.gone.title.DELETED"),
                         texts.get("editor.gone.UNKNOWN", gone.key()));
-            case EditState.Gone gone ->
-                empty.display(
-                        Icon.DELETE,
-                        texts.get("editor.gone.title." + gone.how()),
-                        texts.get("editor.gone." + gone.how(), gone.key()),
-                        restoreButtons(gone.key()));
+            case EditState.Gone gone -> {
+                content.show(missingView.apply(gone));
+                return;
+            }
             case EditState.Unreadable unreadable ->
                 empty.display(
                         Icon.WARNING,

@@ -73,6 +73,7 @@ public final class NewNodeDialog extends RequestDialog {
     private final TextField path = new TextField();
     private final ValueField value;
     private final TextField ttl = new TextField();
+    private Node firstFocus = path;
 
     /**
      * Creates the dialog.
@@ -113,9 +114,16 @@ public final class NewNodeDialog extends RequestDialog {
         append(ui.field("ttl", ttl));
     }
 
+    /** Shows the dialog with this path entered, so that the user starts with the value. */
+    public void showFor(TreePath key) {
+        path.setText(key.toString());
+        firstFocus = value.input();
+        show();
+    }
+
     @Override
     protected Node firstFocus() {
-        return path;
+        return firstFocus;
     }
 
     @Override

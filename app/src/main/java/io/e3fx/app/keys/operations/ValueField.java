@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyEvent;
@@ -56,6 +57,11 @@ final class ValueField extends VBox implements AutoCloseable {
 
     ObservableValue<Bytes> valueProperty() {
         return editor.valueProperty();
+    }
+
+    /** The control in which the user types. */
+    Node input() {
+        return editor.getCenter();
     }
 
     Bytes get() {

@@ -112,6 +112,21 @@ final class SearchForm extends VBox {
         queryField.end();
     }
 
+    /** Enters a search as if it had been typed, but below this directory. */
+    void fill(SearchInput input, TreePath below) {
+        isResetting = true;
+        directory.set(below);
+        queryField.setText(input.text());
+        matchesCase.setValue(input.caseRule() == TimedPattern.Case.EXACT);
+        isRegex.setValue(input.kind() == TimedPattern.Kind.EXPRESSION);
+        place.setValue(input.place());
+        lifetime.setValue(input.choices().lifetime());
+        size.setValue(input.choices().size());
+        change.setValue(input.choices().change());
+        isResetting = false;
+        report(Trigger.TYPING);
+    }
+
     void searchValues() {
         place.setValue(Query.Place.NAMES_AND_VALUES);
     }

@@ -18,13 +18,20 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.value.Finder;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ListView;
 import javafx.scene.control.OverrunStyle;
@@ -54,6 +61,13 @@ public final class SearchTool {
 
     public static final List<AppCommand> COMMANDS = List.of(OPEN, BELOW, EXPIRING, BOOKMARK);
 
+    /** What Enter waits for before it can open a key. */
+    private enum Awaited {
+        NOTHING,
+        LOOKUP,
+        RESULTS
+    }
+
     private final Page page;
     private final KeyTreeViewModel keys;
     private final CommandTable commands;
@@ -62,11 +76,16 @@ public final class SearchTool {
     private final SearchForm form;
     private final SearchView view;
     private final char separator;
-    /** Whether the user has pressed Enter, and the search has not yet found a result to open. */
-    private boolean isOpenPending;
+    private final ObjectProperty<Awaited> awaited = new SimpleObjectProperty<>(Awaited.NOTHING);
+    private final ObservableValue<Boolean> isOpenPending = awaited.map(now -> now != Awaited.NOTHING);
+    private Consumer<Runnable> opener = Runnable::run;
 
-    /** Creates the controls and registers their commands. */
-    public SearchTool(Page page, CommandTable commands, OperationCommands operations, MarkedKeys bookmarks) {
+    /**
+     * Creates the controls and registers their commands.
+     *
+     * @param showOtherApi switches to the other keyspace, and returns its search
+     */
+    public SearchTool(Page page, CommandTable commands, OperationCommands operations, MarkedKeys bookmarks, Supplier<SearchTool> showOtherApi) {
         this.page = page;
         this.commands = commands;
         this.bookmarks = bookmarks;
@@ -81,7 +100,7 @@ public final class SearchTool {
                 page.context().background());
         form = new SearchForm(page.context().texts(), keys.top(), this::search);
         view = new SearchView(page, model, form, commands, operations, this::open);
-        view.setTop(new SearchStatus(page, model, form, bookmarkButton()));
+        view.setTop(new SearchStatus(page, model, form, bookmarkButton(), () -> showOtherApi.get().repeat(form.input())));
         Nodes.shownWhen(view, model.resultsProperty().map(now -> !(now.state() instanceof State.None)));
         Button clear = Nodes.iconButton(Icon.CLOSE, page.text("search.close"), this::leave, Styles.SMALL, "clear");
         clear.setId("search-close");
@@ -92,6 +111,7 @@ public final class SearchTool {
         view.addEventFilter(KeyEvent.KEY_PRESSED, this::escape);
         view.visibleProperty().subscribe(keys::setCovered);
         model.resultsProperty().subscribe((_, _) -> openIfPending());
+        page.scope().watch(form.sceneProperty().flatMap(Scene::focusOwnerProperty), _ -> awaited.set(Awaited.NOTHING));
         cluster.onWatchUpdates(model::accept);
         cluster.onRecovery(() -> {
             if (model.state() instanceof State.Failed(var failure) && failure.isTransient()) {
@@ -130,6 +150,29 @@ public final class SearchTool {
     /** The result list, which takes the focus. */
     public ListView<Hit> list() {
         return view.list();
+    }
+
+    /** Whether the user has pressed Enter, and the key to open is not known yet. Leaving the field ends the wait. */
+    public ObservableValue<Boolean> openPendingProperty() {
+        return isOpenPending;
+    }
+
+    /** Sets what runs the action that ends this wait and opens the key. It must run it at once. */
+    public void setOpener(Consumer<Runnable> newOpener) {
+        opener = newOpener;
+    }
+
+    /** Shows the match of each selected result in this find bar. */
+    public void showMatchesIn(Finder finder) {
+        ShownMatch match = new ShownMatch(page, finder);
+        view.setOnSelected(hit -> match.select(hit, form.input()));
+    }
+
+    /** Repeats a search of the other keyspace in this one. */
+    private void repeat(SearchInput input) {
+        form.fill(input, page.session().access().path(input.directory().toString()));
+        // The switch has just posted a task that focuses the results.
+        page.context().background().mailbox().post(() -> form.type(input.text()));
     }
 
     /** Starts a new search as if the text had been typed. */
@@ -182,6 +225,7 @@ public final class SearchTool {
     }
 
     private void goTo() {
+        awaited.set(Awaited.NOTHING);
         form.prompt(keys.top());
         if (form.input().isEmpty() && !bookmarks.pathsProperty().get().isEmpty()) {
             showBookmarks();
@@ -202,7 +246,7 @@ public final class SearchTool {
     }
 
     private void search(Trigger trigger) {
-        isOpenPending = false;
+        awaited.set(Awaited.NOTHING);
         model.search(form.input(), trigger);
     }
 
@@ -237,9 +281,13 @@ public final class SearchTool {
             searchOrOpen();
             return;
         }
+        awaited.set(Awaited.LOOKUP);
         model.lookUp(path.key(), exists -> {
+            if (awaited.get() != Awaited.LOOKUP) {
+                return;
+            }
             if (exists) {
-                reveal(page.cluster().source().keys().locate(path.key()));
+                openAwaited(() -> reveal(page.cluster().source().keys().locate(path.key())));
             } else {
                 searchOrOpen();
             }
@@ -250,7 +298,7 @@ public final class SearchTool {
         if (model.state() instanceof State.Waiting || model.state() instanceof State.Stopped) {
             search(Trigger.REQUEST);
         } else {
-            isOpenPending = true;
+            awaited.set(Awaited.RESULTS);
             openIfPending();
         }
     }
@@ -261,11 +309,7 @@ public final class SearchTool {
      */
     private void openIfPending() {
         List<Hit> hits = list().getItems();
-        if (!isOpenPending || (hits.isEmpty() && model.state() instanceof State.Running)) {
-            return;
-        }
-        isOpenPending = false;
-        if (!form.field().equals(form.getScene().getFocusOwner())) {
+        if (awaited.get() != Awaited.RESULTS || (hits.isEmpty() && model.state() instanceof State.Running)) {
             return;
         }
         String text = form.input().text();
@@ -275,10 +319,19 @@ public final class SearchTool {
         if (exact.isEmpty()
                 && model.resultsProperty().get().isByPrefix()
                 && (hits.isEmpty() || text.endsWith(String.valueOf(separator)))) {
-            reveal(page.cluster().session().access().path(text));
+            openAwaited(() -> reveal(page.cluster().session().access().path(text)));
         } else if (!hits.isEmpty()) {
-            open(exact.orElse(hits.getFirst()));
+            openAwaited(() -> open(exact.orElse(hits.getFirst())));
+        } else {
+            awaited.set(Awaited.NOTHING);
         }
+    }
+
+    private void openAwaited(Runnable open) {
+        opener.accept(() -> {
+            awaited.set(Awaited.NOTHING);
+            open.run();
+        });
     }
 
     private void open(Hit hit) {
@@ -311,7 +364,7 @@ public final class SearchTool {
     private void escape(KeyEvent press) {
         if (press.getCode() == KeyCode.ESCAPE) {
             press.consume();
-            isOpenPending = false;
+            awaited.set(Awaited.NOTHING);
             if (model.state() instanceof State.Running) {
                 model.stop();
             } else {

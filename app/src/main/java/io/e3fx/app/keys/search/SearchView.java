@@ -53,6 +53,7 @@ final class SearchView extends BorderPane {
 
     private final HitValues values;
     private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
+    private Consumer<Hit> onSelected = _ -> {};
     private boolean isUpdating;
 
     SearchView(
@@ -129,6 +130,11 @@ final class SearchView extends BorderPane {
         return list;
     }
 
+    /** Sets what runs after the user has selected a hit. */
+    void setOnSelected(Consumer<Hit> listener) {
+        onSelected = listener;
+    }
+
     /** Selects only this hit, and focuses the list. */
     void select(Hit hit) {
         int index = list.getItems().indexOf(hit);
@@ -183,10 +189,9 @@ final class SearchView extends BorderPane {
         List<Hit> hits = List.copyOf(selection.getSelectedItems());
         Hit lead = selection.getSelectedItem();
         if (!hits.isEmpty()) {
-            keys.selection()
-                    .selectFound(
-                            hits.stream().map(Hit::entry).toList(),
-                            (lead != null && hits.contains(lead) ? lead : hits.getLast()).key());
+            Hit shown = lead != null && hits.contains(lead) ? lead : hits.getLast();
+            keys.selection().selectFound(hits.stream().map(Hit::entry).toList(), shown.key());
+            onSelected.accept(shown);
         } else {
             keys.selection().updateFound(List.of());
         }

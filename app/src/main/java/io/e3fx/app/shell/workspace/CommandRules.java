@@ -19,6 +19,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -37,6 +38,9 @@ final class CommandRules {
     private final TypeAhead typeAhead;
     private final boolean isLive;
 
+    /** While Find looks for the key to open, the selection and the draft are still those of the previous key. */
+    private final ObservableValue<Boolean> isFinding;
+
     /** Each condition is computed once for all commands that need it. */
     private final Map<Condition, Consumer<AppCommand>> rules = new EnumMap<>(Condition.class);
 
@@ -50,6 +54,7 @@ final class CommandRules {
             TypeAhead typeAhead) {
         this.page = page;
         this.typeAhead = typeAhead;
+        this.isFinding = typeAhead.findingProperty();
         this.cluster = cluster;
         this.commands = commands;
         this.permissions = permissions;
@@ -61,6 +66,10 @@ final class CommandRules {
     void apply(AppCommand command) {
         Needs needs = command.needs();
         needs.conditions().forEach(condition -> require(command, condition));
+        if (needs.usesSelection()) {
+            boolean isForEditor = needs.conditions().contains(Condition.LOADED_EDITOR);
+            commands.deferWhen(command, isFinding, isForEditor ? typeAhead::holdInEditor : typeAhead::hold);
+        }
         if (!isLive && needs.target().isPresent()) {
             // A snapshot cannot change, but its keys can be restored to a cluster.
             boolean restores = needs.operation().equals(Optional.of(Need.RESTORE));
@@ -79,9 +88,10 @@ final class CommandRules {
     }
 
     private ObservableValue<Optional<String>> forbidden(WritePermissions.Target target) {
-        return permissions
-                .deniedProperty()
-                .map(denied -> Optional.ofNullable(denied.get(target)).map(path -> page.text("readOnly.denied", path)));
+        return isFinding
+                .flatMap(finds -> finds && target != WritePermissions.Target.ANYWHERE ? null : permissions.deniedProperty())
+                .map(denied -> Optional.ofNullable(denied.get(target)).map(path -> page.text("readOnly.denied", path)))
+                .orElse(Optional.empty());
     }
 
     private void require(AppCommand command, Condition condition) {
@@ -116,9 +126,8 @@ final class CommandRules {
                         .tabsProperty()
                         .map(tabs ->
                                 cluster.tabs().paths().size() > (tabs.shown().isPresent() ? 1 : 0)));
-            case EDITING -> enableWhen(state.map(now -> now instanceof EditState.Editing));
-            case CHANGED_DRAFT ->
-                enableWhen(state.map(now -> now instanceof EditState.Editing editing && editing.isChanged()));
+            case EDITING -> enableForDraft(_ -> true);
+            case CHANGED_DRAFT -> enableForDraft(EditState.Editing::isChanged);
             case NO_DRAFT ->
                 enableWhen(computed(
                         () -> state.getValue().typed().isEmpty()
@@ -134,6 +143,12 @@ final class CommandRules {
 
     private Consumer<AppCommand> enableWhen(ObservableValue<Boolean> condition) {
         return command -> commands.enableWhen(command, condition);
+    }
+
+    /** Such a command never waits, because it would save or discard a value that the user has not seen. */
+    private Consumer<AppCommand> enableForDraft(Predicate<EditState.Editing> condition) {
+        ObservableValue<EditState> state = cluster.editor().stateProperty();
+        return enableWhen(computed(() -> !isFinding.getValue() && state.getValue() instanceof EditState.Editing editing && condition.test(editing), state, isFinding));
     }
 
     private Consumer<AppCommand> denyWhen(ObservableValue<Optional<String>> reason) {

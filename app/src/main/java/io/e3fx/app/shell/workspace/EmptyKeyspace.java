@@ -65,11 +65,7 @@ final class EmptyKeyspace extends VBox {
         head = Nodes.head(
                 local.isPresent() ? Icon.CLUSTER : Icon.KEY, Nodes.column("first-titles", title, sentence, endpoints));
 
-        showOther = Nodes.button(
-                Icon.KEY,
-                texts.get("keyspace.show", api.other()),
-                () -> commands.run(AppCommand.OTHER_API),
-                Styles.ACCENT);
+        showOther = page.otherApiButton(() -> commands.run(AppCommand.OTHER_API), Styles.ACCENT);
         showOther.setId("show-other-api");
         newKey = button(Icon.ADD_KEY, AppCommand.NEW_KEY, commands);
         newKey.setId("first-key");
@@ -125,7 +121,7 @@ final class EmptyKeyspace extends VBox {
         if (getScene() == null) {
             return;
         }
-        Optional<KeyCount> other = page.counts().getValue().nonEmpty(api.other());
+        Optional<KeyCount> other = page.otherApiKeys();
         boolean isReachable = cluster.statusProperty().get().state() != ConnectionStatus.State.STALE;
         boolean isRunning =
                 isReachable && local.filter(model -> model.state().isRunning()).isPresent();

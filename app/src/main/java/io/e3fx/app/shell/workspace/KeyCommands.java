@@ -116,13 +116,12 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         operations.deletes().ask(node);
     }
 
-    @Override
-    public boolean hasHistory() {
+    boolean hasHistory() {
         return history.isPresent();
     }
 
-    @Override
-    public void restore(TreePath path) {
+    /** Lists the deletions of this key and of the keys below it, from which they can be restored. */
+    void restore(TreePath path) {
         history.ifPresent(commands -> commands.showDeleted(path));
     }
 
@@ -164,12 +163,22 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
                         failure -> page.host().warn(page.describe(failure)));
     }
 
-    private void create(NewNodeDialog.Kind kind, TreePath directory) {
-        if (!page.safeguard().mayWrite()) {
-            return;
+    /** Asks for the value of a key that the user has not found. */
+    void createMissing(TreePath key) {
+        if (page.safeguard().mayWrite()) {
+            newDialog(NewNodeDialog.Kind.KEY, key.parent()).showFor(key);
         }
+    }
+
+    private void create(NewNodeDialog.Kind kind, TreePath directory) {
+        if (page.safeguard().mayWrite()) {
+            newDialog(kind, directory).show();
+        }
+    }
+
+    private NewNodeDialog newDialog(NewNodeDialog.Kind kind, TreePath directory) {
         TreeSelection.Place place = cluster.keys().selection().place();
-        new NewNodeDialog(
+        return new NewNodeDialog(
                         page.host().window(),
                         kind,
                         new NewNodeDialog.Place(directory, cluster.session().access()),
@@ -180,8 +189,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
                             if (place.equals(cluster.keys().selection().place())) {
                                 openCreated(kind, path);
                             }
-                        })
-                .show();
+                        });
     }
 
     private void openCreated(NewNodeDialog.Kind kind, TreePath path) {

@@ -2,6 +2,7 @@ package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.keys.editor.EditorView;
+import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Nodes;
@@ -9,21 +10,27 @@ import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.TextAction;
 import java.util.ArrayList;
 import java.util.List;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
 /**
- * Holds the commands and keystrokes for a key that is still loading, and replays them in order once it has loaded. They
- * are dropped if the user moves on, so they never reach another key. Confined to the FX thread.
+ * Holds the commands and keystrokes for a key that Find is still looking for or that is still loading, and replays them in
+ * order once it has loaded. They are dropped if there is no such key or the user moves on, so they never reach another
+ * key. Confined to the FX thread.
  */
 final class TypeAhead {
     private static final int MAX_INPUTS = 1000;
 
+    private record Input(Runnable action, boolean isForEditor) {}
+
     private final Page page;
     private final EditorView editor;
-    private final List<Runnable> inputs = new ArrayList<>();
+    private final SearchTool search;
+    private final List<Input> inputs = new ArrayList<>();
 
-    TypeAhead(Page page, EditorView editor) {
+    TypeAhead(Page page, EditorView editor, SearchTool search) {
+        this.search = search;
         this.page = page;
         this.editor = editor;
         page.cluster().editor().setOnLoaded(this::replay);
@@ -33,7 +40,37 @@ final class TypeAhead {
             }
         });
         page.scope().add(this::cancel);
-        editor.addEventFilter(KeyEvent.ANY, this::holdKeystroke);
+        editor.addEventFilter(KeyEvent.ANY, event -> {
+            if (isLoading() && editor.equals(event.getTarget())) {
+                holdKeystroke(event);
+            }
+        });
+        search.setOpener(this::openFound);
+        page.scope().watch(findingProperty(), _ -> cancel());
+        search.field().addEventFilter(KeyEvent.ANY, event -> {
+            // Without a command before it, typing corrects the search.
+            if (findingProperty().getValue() && !inputs.isEmpty()) {
+                holdKeystroke(event);
+            }
+        });
+    }
+
+    /** Whether Find is looking for the key to open. */
+    ObservableValue<Boolean> findingProperty() {
+        return search.openPendingProperty();
+    }
+
+    /** Opens the key for which the inputs were held. Any other navigation drops them. */
+    private void openFound(Runnable open) {
+        List<Input> held = List.copyOf(inputs);
+        open.run();
+        inputs.addAll(held);
+        if (editor.isVisible() && held.stream().anyMatch(Input::isForEditor)) {
+            editor.focus();
+        }
+        if (!isLoading()) {
+            replay();
+        }
     }
 
     private boolean isLoading() {
@@ -41,19 +78,21 @@ final class TypeAhead {
     }
 
     void hold(Runnable input) {
+        add(new Input(input, /* isForEditor= */ false));
+    }
+
+    private void add(Input input) {
         if (inputs.size() < MAX_INPUTS) {
             inputs.add(input);
         }
     }
 
-    /** Focuses the editor now, so that it gets the next keystrokes. The input is dropped if the focus leaves again. */
+    /** Focuses the editor once it has the key, so that it gets the next keystrokes. The input is dropped if the focus leaves again. */
     void holdInEditor(Runnable input) {
-        editor.focus();
-        hold(() -> {
-            if (Nodes.ownsFocus(editor)) {
-                input.run();
-            }
-        });
+        if (!findingProperty().getValue()) {
+            editor.focus();
+        }
+        add(new Input(input, /* isForEditor= */ true));
     }
 
     void cancel() {
@@ -61,9 +100,6 @@ final class TypeAhead {
     }
 
     private void holdKeystroke(KeyEvent event) {
-        if (!isLoading() || !editor.equals(event.getTarget())) {
-            return;
-        }
         if (event.getEventType().equals(KeyEvent.KEY_PRESSED) && event.getCode() == KeyCode.ESCAPE) {
             cancel();
         } else if (isForText(event)) {
@@ -85,15 +121,18 @@ final class TypeAhead {
     }
 
     private void replay() {
-        List<Runnable> held = List.copyOf(inputs);
+        List<Input> held = List.copyOf(inputs);
         cancel();
-        for (Runnable input : held) {
-            if (isLoading()
-                    || !Nodes.onScreen(editor).getValue()
-                    || Dialogs.isAnyOpen(page.host().window())) {
+        for (Input input : held) {
+            boolean exists = page.cluster().editor().stateProperty().get().shown().isPresent();
+            // The editor's parent also shows a directory.
+            boolean isOnScreen = Nodes.onScreen(editor.getParent()).getValue();
+            if (!exists || !isOnScreen || Dialogs.isAnyOpen(page.host().window())) {
                 return;
             }
-            input.run();
+            if (!input.isForEditor() || (editor.isVisible() && Nodes.ownsFocus(editor))) {
+                input.action().run();
+            }
         }
     }
 }

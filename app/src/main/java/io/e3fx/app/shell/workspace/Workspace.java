@@ -115,7 +115,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         Page page = new Page(cluster, safeguard, context, host, subscriptions, counts);
         production = new ProductionMark(page, members().clusterProperty(), settingsStore);
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
-        search = new SearchTool(page, commands, operations, cluster.bookmarks());
+        search = new SearchTool(page, commands, operations, cluster.bookmarks(), () -> host.showOtherApi().search);
         KeyCommands keyCommands =
                 new KeyCommands(page, operations, cluster.access(), search, permissions, this::focusValue);
         // Reading a member's local data needs no quorum, but the login and the role lookup do. So report NO_QUORUM as a
@@ -150,6 +150,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 settingsStore.columnsProperty(),
                 () -> new EmptyKeyspace(page, cluster, commands),
                 context);
+        search.showMatchesIn(center.editor().value().finder());
+        MissingKey missing = new MissingKey(page, commands, keyCommands, () -> host.showOtherApi().cluster());
+        center.editor().setMissingView(missing::show);
         treePane = new TreePane(cluster, center, commands, search, operations, host.clipboard(), context);
         FirstV2Key.follow(page, center, commands, settingsStore);
         detailsView = new DetailsView(
@@ -206,7 +209,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         treePane.showMarks(
                 cluster.bookmarks().pathsProperty(), cluster.watched().pathsProperty());
         tabs.register(commands, panes.drawer(), center::focusValue);
-        TypeAhead typeAhead = new TypeAhead(page, center.editor());
+        TypeAhead typeAhead = new TypeAhead(page, center.editor(), search);
         register(host, typeAhead);
         CommandRules rules = new CommandRules(
                 page,

@@ -33,6 +33,7 @@ final class FindBar extends VBox implements AutoCloseable {
     private final Label count = Nodes.unshrinkable(Nodes.label("", "find-count"));
     private final HBox replaceRow;
     private final Subscriptions subscriptions = new Subscriptions();
+    private boolean isOpenedByUser;
 
     /**
      * Creates a hidden bar.
@@ -81,11 +82,24 @@ final class FindBar extends VBox implements AutoCloseable {
      * @param withReplacement whether to show the replacement row
      */
     void prompt(boolean withReplacement) {
+        isOpenedByUser = true;
         Nodes.show(replaceRow, withReplacement);
         Nodes.show(this, true);
         model.open();
         query.requestFocus();
         query.selectAll();
+    }
+
+    void reveal(TextSearch search) {
+        Nodes.show(replaceRow, false);
+        Nodes.show(this, true);
+        model.reveal(search);
+    }
+
+    void endReveal() {
+        if (isVisible() && !isOpenedByUser) {
+            hide();
+        }
     }
 
     /** Hides the replacement row if the text is read-only. */
@@ -102,9 +116,14 @@ final class FindBar extends VBox implements AutoCloseable {
 
     /** Closes the bar and returns the focus to the text. */
     void dismiss() {
+        hide();
+        returnFocus.run();
+    }
+
+    private void hide() {
+        isOpenedByUser = false;
         Nodes.show(this, false);
         model.end();
-        returnFocus.run();
     }
 
     private void pressed(KeyEvent press) {

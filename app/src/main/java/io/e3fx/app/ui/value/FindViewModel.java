@@ -41,6 +41,8 @@ final class FindViewModel implements AutoCloseable {
     private enum Step {
         NONE,
         FIRST,
+        /** Like {@link #FIRST}, but waits while the text is empty, and is dropped if the user moves the cursor first. */
+        REVEAL,
         NEXT,
         PREVIOUS
     }
@@ -106,6 +108,16 @@ final class FindViewModel implements AutoCloseable {
             query.set(selected);
         }
         search(Step.FIRST, Duration.ZERO);
+    }
+
+    /** Selects the first match of this search. The text may still be empty while its value is being decoded. */
+    void reveal(TextSearch wanted) {
+        end();
+        query.set(wanted.query());
+        matchesCase.set(wanted.caseRule() == TimedPattern.Case.EXACT);
+        isRegex.set(wanted.kind() == TimedPattern.Kind.EXPRESSION);
+        isOpen = true;
+        search(Step.REVEAL, Duration.ZERO);
     }
 
     /** Stops searching and clears the highlights. */
@@ -188,9 +200,12 @@ final class FindViewModel implements AutoCloseable {
     }
 
     private void changed(TextBuffer.State before, TextBuffer.State now) {
+        if (pendingStep == Step.REVEAL && !before.text().isEmpty()) {
+            pendingStep = Step.NONE;
+        }
         if (isOpen && !before.text().equals(now.text())) {
             skippedCount.set(0);
-            search(Step.NONE, DEBOUNCE);
+            search(pendingStep == Step.REVEAL ? Step.REVEAL : Step.NONE, DEBOUNCE);
         }
     }
 
@@ -234,6 +249,9 @@ final class FindViewModel implements AutoCloseable {
     }
 
     private void selectMatch(Step step) {
+        if (step == Step.REVEAL && buffer.text().isEmpty()) {
+            return;
+        }
         pendingStep = Step.NONE;
         Spans matches = findings.get().matches();
         TextBuffer.State now = buffer.stateProperty().get();
@@ -243,6 +261,7 @@ final class FindViewModel implements AutoCloseable {
         }
         int number = switch (step) {
             case NONE, FIRST -> matches.firstEndingAfter(origin);
+            case REVEAL -> 0;
             case NEXT -> firstFrom(matches, now.to());
             case PREVIOUS -> firstFrom(matches, now.from()) - 1;
         };

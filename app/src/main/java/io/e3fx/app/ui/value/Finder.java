@@ -3,6 +3,7 @@ package io.e3fx.app.ui.value;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.text.Spans;
 import io.e3fx.app.ui.text.TextBuffer;
+import io.e3fx.app.ui.text.TimedPattern;
 import java.util.function.ObjIntConsumer;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
@@ -66,6 +67,16 @@ public final class Finder implements AutoCloseable {
 
     public void find() {
         bar.prompt(false);
+    }
+
+    /** Opens the find bar at the first match of this query, without moving the focus. */
+    public void reveal(String query, TimedPattern.Case caseRule, TimedPattern.Kind kind) {
+        bar.reveal(new TextSearch(query, caseRule, kind));
+    }
+
+    /** Closes the find bar, unless the user has opened it. */
+    public void endReveal() {
+        bar.endReveal();
     }
 
     /** Opens the find bar, with the replacement row if the text can be edited. */

@@ -272,12 +272,4 @@ class EditorViewTest implements EditorActions {
 
     @Override
     public void copy(String text, String what) {}
-
-    @Override
-    public boolean hasHistory() {
-        return false;
-    }
-
-    @Override
-    public void restore(TreePath path) {}
 }

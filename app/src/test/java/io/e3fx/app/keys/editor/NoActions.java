@@ -12,12 +12,4 @@ final class NoActions implements EditorActions {
 
     @Override
     public void copy(String text, String what) {}
-
-    @Override
-    public boolean hasHistory() {
-        return false;
-    }
-
-    @Override
-    public void restore(TreePath path) {}
 }

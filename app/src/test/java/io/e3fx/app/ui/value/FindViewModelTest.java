@@ -6,6 +6,7 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.text.TextBuffer;
+import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.client.transport.Scheduler;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,18 @@ class FindViewModelTest {
         assertThat(where()).isEqualTo("3 of 3");
         model.previous();
         assertThat(where()).isEqualTo("2 of 3");
+    }
+
+    @Test
+    void revealWaitsForTheTextAndMovesTheCursorOnce() {
+        model.reveal(new TextSearch("B+", TimedPattern.Case.EXACT, TimedPattern.Kind.EXPRESSION));
+        buffer.show("b BB B");
+        assertThat(where()).isEqualTo("1 of 2");
+        assertThat(caret()).isEqualTo(4);
+
+        buffer.show("");
+        buffer.show("a B");
+        assertThat(caret()).isZero();
     }
 
     @Test

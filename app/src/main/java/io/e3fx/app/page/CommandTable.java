@@ -37,7 +37,9 @@ public final class CommandTable {
         Optional<Runnable> action = Optional.empty();
 
         Optional<Deferral> deferral() {
-            return deferrals.stream().filter(deferral -> allowed.get() && deferral.applies().getValue()).findFirst();
+            return deferrals.stream()
+                    .filter(deferral -> allowed.get() && deferral.applies().getValue())
+                    .findFirst();
         }
 
         <T> void add(List<ObservableValue<T>> rules, ObservableValue<T> rule) {

@@ -46,7 +46,8 @@ public record Needs(
         NO_DRAFT
     }
 
-    private static final Set<Condition> ON_SELECTION = Set.of(Condition.KEYS_SHOWN, Condition.LOADED_KEY, Condition.LOADED_EDITOR);
+    private static final Set<Condition> ON_SELECTION =
+            Set.of(Condition.KEYS_SHOWN, Condition.LOADED_KEY, Condition.LOADED_EDITOR);
 
     /** The least that a command on the window needs: no modal dialog is open. */
     public static final Needs NO_DIALOG = of();

@@ -99,7 +99,8 @@ public record Page(
 
     /** Creates the button that offers the {@linkplain #otherApiKeys other keyspace}. */
     public Button otherApiButton(Runnable action, String... styleClasses) {
-        return Nodes.button(Icon.KEY, text("keyspace.show", session().access().api().other()), action, styleClasses);
+        return Nodes.button(
+                Icon.KEY, text("keyspace.show", session().access().api().other()), action, styleClasses);
     }
 
     /** Returns a message that tells the user what failed, why, and what to do. */

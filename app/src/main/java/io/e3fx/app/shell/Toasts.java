@@ -43,12 +43,16 @@ final class Toasts extends VBox {
 
     /** Uses the corner of this pane instead of the window's, while there is such a pane on the screen. */
     void keepInside(ObservableValue<Node> pane) {
-        ObservableValue<Bounds> bounds = pane.flatMap(node -> Nodes.onScreen(node).flatMap(isShown -> isShown ? boundsInScene(node) : null));
-        paddingProperty().bind(bounds.flatMap(area -> layoutBoundsProperty().map(_ -> marginFor(area))).orElse(WINDOW_MARGIN));
+        ObservableValue<Bounds> bounds =
+                pane.flatMap(node -> Nodes.onScreen(node).flatMap(isShown -> isShown ? boundsInScene(node) : null));
+        paddingProperty()
+                .bind(bounds.flatMap(area -> layoutBoundsProperty().map(_ -> marginFor(area)))
+                        .orElse(WINDOW_MARGIN));
     }
 
     private static ObservableValue<Bounds> boundsInScene(Node node) {
-        return node.localToSceneTransformProperty().flatMap(toScene -> node.layoutBoundsProperty().map(toScene::transform));
+        return node.localToSceneTransformProperty()
+                .flatMap(toScene -> node.layoutBoundsProperty().map(toScene::transform));
     }
 
     private Insets marginFor(Bounds area) {

@@ -58,7 +58,16 @@ class FormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a: a\nb: a", "a:\n  a: 1", "- a: 1\n- a: 1", "a: 1\n---\na: 1", "[a, b, a]", "[a]: a\na: 1", "x: &x {a: 1}\ny: {<<: *x, a: 2}"})
+    @ValueSource(
+            strings = {
+                "a: a\nb: a",
+                "a:\n  a: 1",
+                "- a: 1\n- a: 1",
+                "a: 1\n---\na: 1",
+                "[a, b, a]",
+                "[a]: a\na: 1",
+                "x: &x {a: 1}\ny: {<<: *x, a: 2}"
+            })
     void acceptsTheSameYamlKeyElsewhere(String value) {
         assertThat(Formats.check(Format.YAML, value)).isEqualTo(new FormatCheck.Valid());
     }

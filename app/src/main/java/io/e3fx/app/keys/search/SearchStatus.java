@@ -82,7 +82,8 @@ final class SearchStatus extends VBox {
         setMargin(button, new Insets(6, 0, 2, 0));
         Runnable update = () -> {
             Results now = model.resultsProperty().get();
-            boolean foundNothing = now.state() instanceof State.Ended && now.hits().isEmpty();
+            boolean foundNothing =
+                    now.state() instanceof State.Ended && now.hits().isEmpty();
             Nodes.show(button, foundNothing && page.otherApiKeys().isPresent());
         };
         page.scope().onChange(update, model.resultsProperty(), page.counts());

@@ -85,7 +85,12 @@ public final class SearchTool {
      *
      * @param showOtherApi switches to the other keyspace, and returns its search
      */
-    public SearchTool(Page page, CommandTable commands, OperationCommands operations, MarkedKeys bookmarks, Supplier<SearchTool> showOtherApi) {
+    public SearchTool(
+            Page page,
+            CommandTable commands,
+            OperationCommands operations,
+            MarkedKeys bookmarks,
+            Supplier<SearchTool> showOtherApi) {
         this.page = page;
         this.commands = commands;
         this.bookmarks = bookmarks;
@@ -100,7 +105,8 @@ public final class SearchTool {
                 page.context().background());
         form = new SearchForm(page.context().texts(), keys.top(), this::search);
         view = new SearchView(page, model, form, commands, operations, this::open);
-        view.setTop(new SearchStatus(page, model, form, bookmarkButton(), () -> showOtherApi.get().repeat(form.input())));
+        view.setTop(new SearchStatus(
+                page, model, form, bookmarkButton(), () -> showOtherApi.get().repeat(form.input())));
         Nodes.shownWhen(view, model.resultsProperty().map(now -> !(now.state() instanceof State.None)));
         Button clear = Nodes.iconButton(Icon.CLOSE, page.text("search.close"), this::leave, Styles.SMALL, "clear");
         clear.setId("search-close");

@@ -89,7 +89,8 @@ final class CommandRules {
 
     private ObservableValue<Optional<String>> forbidden(WritePermissions.Target target) {
         return isFinding
-                .flatMap(finds -> finds && target != WritePermissions.Target.ANYWHERE ? null : permissions.deniedProperty())
+                .flatMap(finds ->
+                        finds && target != WritePermissions.Target.ANYWHERE ? null : permissions.deniedProperty())
                 .map(denied -> Optional.ofNullable(denied.get(target)).map(path -> page.text("readOnly.denied", path)))
                 .orElse(Optional.empty());
     }
@@ -148,7 +149,12 @@ final class CommandRules {
     /** Such a command never waits, because it would save or discard a value that the user has not seen. */
     private Consumer<AppCommand> enableForDraft(Predicate<EditState.Editing> condition) {
         ObservableValue<EditState> state = cluster.editor().stateProperty();
-        return enableWhen(computed(() -> !isFinding.getValue() && state.getValue() instanceof EditState.Editing editing && condition.test(editing), state, isFinding));
+        return enableWhen(computed(
+                () -> !isFinding.getValue()
+                        && state.getValue() instanceof EditState.Editing editing
+                        && condition.test(editing),
+                state,
+                isFinding));
     }
 
     private Consumer<AppCommand> denyWhen(ObservableValue<Optional<String>> reason) {

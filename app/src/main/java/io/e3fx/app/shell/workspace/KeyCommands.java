@@ -179,17 +179,17 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     private NewNodeDialog newDialog(NewNodeDialog.Kind kind, TreePath directory) {
         TreeSelection.Place place = cluster.keys().selection().place();
         return new NewNodeDialog(
-                        page.host().window(),
-                        kind,
-                        new NewNodeDialog.Place(directory, cluster.session().access()),
-                        access,
-                        page.context(),
-                        path -> {
-                            page.host().toast(page.text("new.done", path.toString()));
-                            if (place.equals(cluster.keys().selection().place())) {
-                                openCreated(kind, path);
-                            }
-                        });
+                page.host().window(),
+                kind,
+                new NewNodeDialog.Place(directory, cluster.session().access()),
+                access,
+                page.context(),
+                path -> {
+                    page.host().toast(page.text("new.done", path.toString()));
+                    if (place.equals(cluster.keys().selection().place())) {
+                        openCreated(kind, path);
+                    }
+                });
     }
 
     private void openCreated(NewNodeDialog.Kind kind, TreePath path) {

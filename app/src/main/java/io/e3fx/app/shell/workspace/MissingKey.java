@@ -53,7 +53,10 @@ final class MissingKey {
         Nodes.show(restore, commands.hasHistory());
         showOther = page.otherApiButton(() -> openIn(showOtherApi.get()));
         showOther.setId("missing-other-api");
-        page.scope().watch(page.counts(), _ -> Nodes.show(showOther, page.otherApiKeys().isPresent()));
+        page.scope()
+                .watch(
+                        page.counts(),
+                        _ -> Nodes.show(showOther, page.otherApiKeys().isPresent()));
         page.cluster().onWatchUpdates(this::noteDeletions);
     }
 

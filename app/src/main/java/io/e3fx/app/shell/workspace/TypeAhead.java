@@ -124,7 +124,8 @@ final class TypeAhead {
         List<Input> held = List.copyOf(inputs);
         cancel();
         for (Input input : held) {
-            boolean exists = page.cluster().editor().stateProperty().get().shown().isPresent();
+            boolean exists =
+                    page.cluster().editor().stateProperty().get().shown().isPresent();
             // The editor's parent also shows a directory.
             boolean isOnScreen = Nodes.onScreen(editor.getParent()).getValue();
             if (!exists || !isOnScreen || Dialogs.isAnyOpen(page.host().window())) {

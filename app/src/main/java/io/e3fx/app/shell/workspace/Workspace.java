@@ -151,7 +151,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 () -> new EmptyKeyspace(page, cluster, commands),
                 context);
         search.showMatchesIn(center.editor().value().finder());
-        MissingKey missing = new MissingKey(page, commands, keyCommands, () -> host.showOtherApi().cluster());
+        MissingKey missing = new MissingKey(
+                page, commands, keyCommands, () -> host.showOtherApi().cluster());
         center.editor().setMissingView(missing::show);
         treePane = new TreePane(cluster, center, commands, search, operations, host.clipboard(), context);
         FirstV2Key.follow(page, center, commands, settingsStore);

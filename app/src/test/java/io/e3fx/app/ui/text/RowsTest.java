@@ -25,7 +25,9 @@ class RowsTest {
     }
 
     private static List<String> firstRow(String text) {
-        return RowContent.of(Rows.of(text, 80), 0, Spans.none(), List.of(), 0, 80).runs().stream().map(RowContent.Run::text).toList();
+        return RowContent.of(Rows.of(text, 80), 0, Spans.none(), List.of(), 0, 80).runs().stream()
+                .map(RowContent.Run::text)
+                .toList();
     }
 
     private static List<String> shown(String text, int columns) {

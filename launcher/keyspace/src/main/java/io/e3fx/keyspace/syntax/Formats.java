@@ -44,7 +44,8 @@ public final class Formats {
         return checkWith(format, value, FormatRules::check);
     }
 
-    private static FormatCheck checkWith(Format format, String value, BiFunction<FormatRules, String, FormatCheck> check) {
+    private static FormatCheck checkWith(
+            Format format, String value, BiFunction<FormatRules, String, FormatCheck> check) {
         if (value.length() > MAX_CHARACTERS) {
             return new FormatCheck.Unchecked(FormatCheck.Reason.TOO_LARGE);
         }

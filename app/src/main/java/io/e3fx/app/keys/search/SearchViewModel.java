@@ -272,7 +272,9 @@ final class SearchViewModel implements AutoCloseable {
                 case WatchUpdate.Live live -> {
                     isWatching = true;
                     isNarrowed = false;
-                    openedRevision = openedRevision == 0 ? live.etcdIndex() : openedRevision;
+                    if (openedRevision == 0) {
+                        opened(live.etcdIndex());
+                    }
                 }
                 case WatchUpdate.Stale _, WatchUpdate.CatchingUp _, WatchUpdate.Narrowed _ -> {
                     isWatching = false;
@@ -284,6 +286,14 @@ final class SearchViewModel implements AutoCloseable {
             }
         }
         update();
+    }
+
+    /** A search of names that began while the page was connecting starts over, so that the watch keeps it current. */
+    private void opened(long revision) {
+        openedRevision = revision;
+        if (isOutdated && omitsValues) {
+            repeat();
+        }
     }
 
     private void missedChanges() {

@@ -9,7 +9,6 @@ import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
@@ -17,7 +16,6 @@ import io.e3fx.icons.Icon;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
-import javafx.scene.control.Button;
 
 /**
  * The parts of a cluster's page that its tools can use.
@@ -90,17 +88,6 @@ public record Page(
         EmptyState empty = new EmptyState();
         empty.display(icon, ui.text("title"), ui.text("v2"), commands.bind(AppCommand.OTHER_API, other));
         return empty;
-    }
-
-    /** The number of keys in the cluster's other keyspace, if that is known to have any. */
-    public Optional<KeyCount> otherApiKeys() {
-        return counts.getValue().nonEmpty(session().access().api().other());
-    }
-
-    /** Creates the button that offers the {@linkplain #otherApiKeys other keyspace}. */
-    public Button otherApiButton(Runnable action, String... styleClasses) {
-        return Nodes.button(
-                Icon.KEY, text("keyspace.show", session().access().api().other()), action, styleClasses);
     }
 
     /** Returns a message that tells the user what failed, why, and what to do. */

@@ -1,6 +1,5 @@
 package io.e3fx.app.keys.search;
 
-import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.search.Search.End;
 import io.e3fx.app.keys.search.SearchViewModel.Results;
 import io.e3fx.app.keys.search.SearchViewModel.State;
@@ -9,9 +8,9 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.client.tree.TreePath;
 import java.util.function.Predicate;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
@@ -27,7 +26,7 @@ final class SearchStatus extends VBox {
     private final SearchViewModel model;
     private final SearchForm form;
 
-    SearchStatus(Page page, SearchViewModel model, SearchForm form, Node bookmarkButton, Runnable searchOtherApi) {
+    SearchStatus(Page page, SearchViewModel model, SearchForm form, Node bookmarkButton) {
         this.page = page;
         this.model = model;
         this.form = form;
@@ -73,21 +72,14 @@ final class SearchStatus extends VBox {
                 Nodes.spacer(),
                 link("stop", now -> now.state() instanceof State.Running, model::stop));
         setMargin(bookmarkButton, new Insets(2, 0, 6, 0));
-        getChildren().addAll(bookmarkButton, fixed, status, next, otherApiButton(searchOtherApi));
+        getChildren().addAll(bookmarkButton, fixed, status, next);
     }
 
-    private Button otherApiButton(Runnable action) {
-        Button button = page.otherApiButton(action, Styles.SMALL);
-        button.setId("search-other-api");
-        setMargin(button, new Insets(6, 0, 2, 0));
-        Runnable update = () -> {
-            Results now = model.resultsProperty().get();
-            boolean foundNothing =
-                    now.state() instanceof State.Ended && now.hits().isEmpty();
-            Nodes.show(button, foundNothing && page.otherApiKeys().isPresent());
-        };
-        page.scope().onChange(update, model.resultsProperty(), page.counts());
-        return button;
+    void offerWithoutResults(Node button) {
+        HBox.setMargin(button, new Insets(6, 0, 2, 0));
+        ObservableValue<Boolean> foundNothing = model.resultsProperty()
+                .map(now -> now.state() instanceof State.Ended && now.hits().isEmpty());
+        getChildren().add(Nodes.shownWhen(new HBox(button), foundNothing));
     }
 
     private boolean offersValues(Results now) {

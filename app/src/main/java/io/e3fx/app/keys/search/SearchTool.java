@@ -26,7 +26,6 @@ import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
@@ -75,22 +74,14 @@ public final class SearchTool {
     private final SearchViewModel model;
     private final SearchForm form;
     private final SearchView view;
+    private final SearchStatus status;
     private final char separator;
     private final ObjectProperty<Awaited> awaited = new SimpleObjectProperty<>(Awaited.NOTHING);
     private final ObservableValue<Boolean> isOpenPending = awaited.map(now -> now != Awaited.NOTHING);
     private Consumer<Runnable> opener = Runnable::run;
 
-    /**
-     * Creates the controls and registers their commands.
-     *
-     * @param showOtherApi switches to the other keyspace, and returns its search
-     */
-    public SearchTool(
-            Page page,
-            CommandTable commands,
-            OperationCommands operations,
-            MarkedKeys bookmarks,
-            Supplier<SearchTool> showOtherApi) {
+    /** Creates the controls and registers their commands. */
+    public SearchTool(Page page, CommandTable commands, OperationCommands operations, MarkedKeys bookmarks) {
         this.page = page;
         this.commands = commands;
         this.bookmarks = bookmarks;
@@ -105,8 +96,8 @@ public final class SearchTool {
                 page.context().background());
         form = new SearchForm(page.context().texts(), keys.top(), this::search);
         view = new SearchView(page, model, form, commands, operations, this::open);
-        view.setTop(new SearchStatus(
-                page, model, form, bookmarkButton(), () -> showOtherApi.get().repeat(form.input())));
+        status = new SearchStatus(page, model, form, bookmarkButton());
+        view.setTop(status);
         Nodes.shownWhen(view, model.resultsProperty().map(now -> !(now.state() instanceof State.None)));
         Button clear = Nodes.iconButton(Icon.CLOSE, page.text("search.close"), this::leave, Styles.SMALL, "clear");
         clear.setId("search-close");
@@ -174,8 +165,14 @@ public final class SearchTool {
         view.setOnSelected(hit -> match.select(hit, form.input()));
     }
 
-    /** Repeats a search of the other keyspace in this one. */
-    private void repeat(SearchInput input) {
+    /** Adds a button that appears when a search has ended without results. */
+    public void offerWithoutResults(Node button) {
+        status.offerWithoutResults(button);
+    }
+
+    /** Repeats the search of the other keyspace in this one. */
+    public void repeat(SearchTool other) {
+        SearchInput input = other.form.input();
         form.fill(input, page.session().access().path(input.directory().toString()));
         // The switch has just posted a task that focuses the results.
         page.context().background().mailbox().post(() -> form.type(input.text()));

@@ -65,8 +65,8 @@ final class EmptyKeyspace extends VBox {
         head = Nodes.head(
                 local.isPresent() ? Icon.CLUSTER : Icon.KEY, Nodes.column("first-titles", title, sentence, endpoints));
 
-        showOther = page.otherApiButton(() -> commands.run(AppCommand.OTHER_API), Styles.ACCENT);
-        showOther.setId("show-other-api");
+        showOther =
+                KeyspaceSwitch.offer(page, "show-other-api", () -> commands.run(AppCommand.OTHER_API), Styles.ACCENT);
         newKey = button(Icon.ADD_KEY, AppCommand.NEW_KEY, commands);
         newKey.setId("first-key");
         Button samples = Nodes.shownWhen(
@@ -121,7 +121,7 @@ final class EmptyKeyspace extends VBox {
         if (getScene() == null) {
             return;
         }
-        Optional<KeyCount> other = page.otherApiKeys();
+        Optional<KeyCount> other = KeyspaceSwitch.otherKeys(page);
         boolean isReachable = cluster.statusProperty().get().state() != ConnectionStatus.State.STALE;
         boolean isRunning =
                 isReachable && local.filter(model -> model.state().isRunning()).isPresent();

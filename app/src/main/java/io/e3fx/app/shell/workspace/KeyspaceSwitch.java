@@ -1,16 +1,19 @@
 package io.e3fx.app.shell.workspace;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.page.Page;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.kv.KeyCount;
+import io.e3fx.icons.Icon;
 import java.text.NumberFormat;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javafx.scene.control.Button;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
@@ -69,6 +72,19 @@ final class KeyspaceSwitch extends HBox {
             button.setAccessibleText(
                     count.map(known -> message(known, api, texts)).orElseGet(() -> texts.get("keyspace.name", api)));
         });
+    }
+
+    /** The number of keys in the keyspace that the page does not show, if that is known to have any. */
+    static Optional<KeyCount> otherKeys(Page page) {
+        return page.counts().getValue().nonEmpty(page.session().access().api().other());
+    }
+
+    /** Creates the button that offers the other keyspace where the user finds no key. */
+    static Button offer(Page page, String id, Runnable showOther, String... styleClasses) {
+        String text = page.text("keyspace.show", page.session().access().api().other());
+        Button button = Nodes.button(Icon.KEY, text, showOther, styleClasses);
+        button.setId(id);
+        return button;
     }
 
     /** Describes a key count, for example "3 keys in v2". */

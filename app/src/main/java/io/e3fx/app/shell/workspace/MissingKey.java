@@ -37,6 +37,7 @@ final class MissingKey {
     private final SequencedSet<Bytes> deleted = new LinkedHashSet<>();
 
     private TreePath key = TreePath.ROOT;
+    private Removal how = Removal.UNKNOWN;
 
     /**
      * Creates the view.
@@ -51,29 +52,35 @@ final class MissingKey {
         restore = Nodes.button(Icon.HISTORY, "", () -> commands.restore(key));
         restore.setId("bring-back");
         Nodes.show(restore, commands.hasHistory());
-        showOther = page.otherApiButton(() -> openIn(showOtherApi.get()));
-        showOther.setId("missing-other-api");
-        page.scope()
-                .watch(
-                        page.counts(),
-                        _ -> Nodes.show(showOther, page.otherApiKeys().isPresent()));
+        showOther = KeyspaceSwitch.offer(page, "missing-other-api", () -> openIn(showOtherApi.get()));
+        page.scope().onChange(this::describe, page.counts());
         page.cluster().onWatchUpdates(this::noteDeletions);
     }
 
     Node show(EditState.Gone gone) {
         key = gone.key();
-        boolean wasDeleted = gone.how() != Removal.UNKNOWN || deleted.contains(key.bytes());
+        how = gone.how();
+        boolean wasDeleted = how != Removal.UNKNOWN || deleted.contains(key.bytes());
         Nodes.toggleStyleClass(create, Styles.ACCENT, !wasDeleted);
         Nodes.toggleStyleClass(restore, Styles.ACCENT, wasDeleted);
         restore.setText(page.text(wasDeleted ? "editor.gone.bringBack" : "editor.gone.history"));
-        String title = page.text("editor.gone.title." + gone.how());
-        String sentence = page.text("editor.gone." + gone.how(), key);
         if (wasDeleted) {
-            view.display(Icon.DELETE, title, sentence, restore, create, showOther);
+            view.display(Icon.DELETE, "", "", restore, create, showOther);
         } else {
-            view.display(Icon.SEARCH, title, sentence, create, showOther, restore);
+            view.display(Icon.SEARCH, "", "", create, showOther, restore);
         }
+        describe();
         return view;
+    }
+
+    private void describe() {
+        boolean mayBeInOther =
+                how == Removal.UNKNOWN && KeyspaceSwitch.otherKeys(page).isPresent();
+        Nodes.show(showOther, mayBeInOther);
+        String sentence = mayBeInOther
+                ? page.text("editor.gone.inApi", key, page.session().access().api())
+                : page.text("editor.gone." + how, key);
+        view.setTexts(page.text("editor.gone.title." + how), sentence);
     }
 
     private void openIn(ShownCluster other) {

@@ -115,7 +115,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         Page page = new Page(cluster, safeguard, context, host, subscriptions, counts);
         production = new ProductionMark(page, members().clusterProperty(), settingsStore);
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
-        search = new SearchTool(page, commands, operations, cluster.bookmarks(), () -> host.showOtherApi().search);
+        search = new SearchTool(page, commands, operations, cluster.bookmarks());
         KeyCommands keyCommands =
                 new KeyCommands(page, operations, cluster.access(), search, permissions, this::focusValue);
         // Reading a member's local data needs no quorum, but the login and the role lookup do. So report NO_QUORUM as a
@@ -150,10 +150,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 settingsStore.columnsProperty(),
                 () -> new EmptyKeyspace(page, cluster, commands),
                 context);
-        search.showMatchesIn(center.editor().value().finder());
-        MissingKey missing = new MissingKey(
-                page, commands, keyCommands, () -> host.showOtherApi().cluster());
-        center.editor().setMissingView(missing::show);
+        connectSearch(page, keyCommands, host);
         treePane = new TreePane(cluster, center, commands, search, operations, host.clipboard(), context);
         FirstV2Key.follow(page, center, commands, settingsStore);
         detailsView = new DetailsView(
@@ -426,6 +423,20 @@ public final class Workspace extends BorderPane implements AutoCloseable {
             pane.showStoredTtl();
         }
         return pane;
+    }
+
+    /** Makes a search end at its match, or at a next step if there is none. */
+    private void connectSearch(Page page, KeyCommands keyCommands, PagesHost host) {
+        search.showMatchesIn(center.editor().value().finder());
+        Node searchOther = KeyspaceSwitch.offer(
+                page, "search-other-api", () -> host.showOtherApi().search.repeat(search), Styles.SMALL);
+        subscriptions.watch(
+                counts,
+                _ -> Nodes.show(searchOther, KeyspaceSwitch.otherKeys(page).isPresent()));
+        search.offerWithoutResults(searchOther);
+        MissingKey missing = new MissingKey(
+                page, commands, keyCommands, () -> host.showOtherApi().cluster());
+        center.editor().setMissingView(missing::show);
     }
 
     private void register(PagesHost host, TypeAhead typeAhead) {

@@ -429,13 +429,13 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private void connectSearch(Page page, KeyCommands keyCommands, PagesHost host) {
         search.showMatchesIn(center.editor().value().finder());
         Node searchOther = KeyspaceSwitch.offer(
-                page, "search-other-api", () -> host.showOtherApi().search.repeat(search), Styles.SMALL);
+                page, "search-other-api", () -> host.showOtherApi(this).search.repeat(search), Styles.SMALL);
         subscriptions.watch(
                 counts,
                 _ -> Nodes.show(searchOther, KeyspaceSwitch.otherKeys(page).isPresent()));
         search.offerWithoutResults(searchOther);
         MissingKey missing = new MissingKey(
-                page, commands, keyCommands, () -> host.showOtherApi().cluster());
+                page, commands, keyCommands, () -> host.showOtherApi(this).cluster());
         center.editor().setMissingView(missing::show);
     }
 

@@ -79,7 +79,7 @@ class ArchitectureTest {
                 ui.value v2
             keys.search: format keys.browser keys.editor keys.operations keys.tree page session.. ui ui.text \
                 ui.value
-            keys.tabs: keys.editor keys.tree page ui
+            keys.tabs: keys.drafts keys.editor keys.tree page session.connection ui ui.diff
             keys.tree: format session.. ui
             keys.undo: copyas format keys.editor keys.tree page session.. ui ui.diff
             local: cluster.members connect.snapshot local.experiments page session.connection ui

@@ -37,6 +37,8 @@ public final class Banners extends HBox {
         HEALTH,
         /** A change to many keys that was interrupted. */
         TASK,
+        /** The offer of drafts whose connection is in doubt. */
+        DRAFTS,
         /** The offer to mark a cluster as production. */
         PRODUCTION,
         /** A {@link Notice} from any tab. */

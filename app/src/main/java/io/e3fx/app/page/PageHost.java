@@ -1,6 +1,7 @@
 package io.e3fx.app.page;
 
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.Ownership;
 import io.e3fx.app.ui.RecentExports;
 import io.e3fx.client.Credentials;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
@@ -74,6 +75,9 @@ public interface PageHost {
 
     /** The title of the cluster's tab. */
     String title(ShownCluster cluster);
+
+    /** Decides which stored drafts and tasks belong to the cluster's tab, given the connections that exist now. */
+    Ownership ownership(ShownCluster cluster);
 
     /** The window that dialogs belong to. */
     Window window();

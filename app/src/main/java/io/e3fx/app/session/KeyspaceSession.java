@@ -64,7 +64,7 @@ public interface KeyspaceSession extends AutoCloseable {
     /** Identifies this keyspace and its history of revisions; absent before the first response. */
     Optional<String> clusterId();
 
-    /** The ID under which drafts, open keys and bookmarks are stored. That of a local cluster survives a reset. */
+    /** The ID under which drafts are stored. That of a local cluster survives a reset. */
     default Optional<String> storageId() {
         return access().localId().map(id -> keyspaceId(id, access().api())).or(this::clusterId);
     }

@@ -18,6 +18,7 @@ import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.Ownership;
 import io.e3fx.app.session.members.PollPace;
 import io.e3fx.app.shell.settings.PreferencesDialog;
 import io.e3fx.app.shell.settings.SettingsStore;
@@ -331,7 +332,9 @@ public final class MainWindow implements PagesHost, AutoCloseable {
 
     @Override
     public void notice(ShownCluster cluster, Optional<Notice> notice) {
-        statusLine.notice(cluster.session().clusterId(), notice, () -> tabs.show(cluster));
+        List<Object> keyspace =
+                List.of(cluster.session().clusterId(), ownership(cluster).own().addresses());
+        statusLine.notice(keyspace, notice, () -> tabs.show(cluster));
     }
 
     @Override
@@ -408,6 +411,15 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     @Override
     public String title(ShownCluster cluster) {
         return tabs.title(cluster);
+    }
+
+    @Override
+    public Ownership ownership(ShownCluster cluster) {
+        String name = tabs.tabOf(cluster)
+                .flatMap(ClusterTabs::remote)
+                .map(RemoteTab::name)
+                .orElse("");
+        return settingsStore.ownership(name, cluster.session().access());
     }
 
     @Override

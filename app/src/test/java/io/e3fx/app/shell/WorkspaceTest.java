@@ -22,6 +22,7 @@ import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.session.connection.Ownership;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.SettingsFile;
 import io.e3fx.app.shell.settings.SettingsStore;
@@ -276,6 +277,11 @@ class WorkspaceTest {
 
         @Override
         public void onOtherApi(Workspace page, Consumer<Workspace> action) {}
+
+        @Override
+        public Ownership ownership(ShownCluster cluster) {
+            return Ownership.LOCAL;
+        }
 
         @Override
         public boolean isWritable(ShownCluster cluster) {

@@ -28,7 +28,7 @@ final class ModelApp implements AutoCloseable {
         holder = new JournalHolder(limits, new JournalFolder(folder).of(() -> "model", "link"), () -> {});
         keys = new JournaledKeys(link.keys(), holder, limits, Scheduler.SYSTEM, _ -> {}, new OwnWrites())
                 .withRetries(link::isDown);
-        holder.recover((_, failure) -> {
+        holder.recover(_ -> false, (_, failure) -> {
             throw new UncheckedIOException(failure);
         });
     }

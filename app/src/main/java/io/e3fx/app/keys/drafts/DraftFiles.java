@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.drafts;
 
+import io.e3fx.app.session.connection.Origin;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Digests;
@@ -17,8 +18,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Stores the drafts of one cluster, one file per key. Files are replaced atomically and are readable only by their
- * owner. Must not be called on the FX thread. Confined to one thread at a time.
+ * Stores the drafts of one cluster ID, one file per connection and key. Files are replaced atomically and are readable
+ * only by their owner. Must not be called on the FX thread. Confined to one thread at a time.
  *
  * <p>A draft is fsynced shortly after typing, with the revision that was read. A corrupt file is renamed to {@code
  * .damaged}.
@@ -33,6 +34,9 @@ public final class DraftFiles {
 
     private static final String SUFFIX = ".draft";
     private static final String CORRUPT_SUFFIX = ".damaged";
+
+    /** The subfolder for drafts that record their connection. Earlier releases, which cannot read them, do not look there. */
+    private static final String WITH_ORIGIN = "connections";
 
     /**
      * A draft's file is at most this many times larger than the draft in memory, because JSON may escape a two-byte
@@ -71,17 +75,18 @@ public final class DraftFiles {
             }
             drafts.add(draft.get());
             // Rename the file if necessary, because draft format 1 derived file names from keys differently.
-            Path expected = file(draft.get().key());
+            Path expected = file(draft.get());
             if (!Files.exists(expected)) {
+                Folders.createPrivate(folder(draft.get()));
                 Files.move(file, expected);
             }
         }
         return new Found(drafts, corrupt);
     }
 
-    /** Moves the drafts of another folder here. One whose key already has a draft here stays where it is. */
+    /** Moves another folder's drafts without an origin here, except for keys that already have a draft here. */
     void moveFrom(DraftFiles former) throws IOException {
-        for (Path file : former.files()) {
+        for (Path file : files(former.folder)) {
             Path target = folder.resolve(file.getFileName());
             if (!Files.exists(target)) {
                 Folders.createPrivate(folder);
@@ -103,6 +108,11 @@ public final class DraftFiles {
     }
 
     private List<Path> files() throws IOException {
+        return Stream.concat(files(folder.resolve(WITH_ORIGIN)).stream(), files(folder).stream())
+                .toList();
+    }
+
+    private static List<Path> files(Path folder) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
@@ -128,14 +138,15 @@ public final class DraftFiles {
     }
 
     /**
-     * Saves the draft, replacing any stored draft of the same key.
+     * Saves the draft, replacing any stored draft with the same ID.
      *
      * @throws IOException if the file cannot be written; the message names the file
      */
     void save(Draft draft) throws IOException {
         Folders.createPrivate(folder);
+        Folders.createPrivate(folder(draft));
         byte[] content = DraftJson.render(withinSizeLimit(draft)).getBytes(StandardCharsets.US_ASCII);
-        AtomicFile.writeSecret(file(draft.key()), out -> out.write(content));
+        AtomicFile.writeSecret(file(draft), out -> out.write(content));
     }
 
     /** Removes the draft's unfinished merge if the file could otherwise be too large to be read back. */
@@ -145,7 +156,7 @@ public final class DraftFiles {
 
     /** Deletes the draft's file, unless another instance of the app has since stored a different draft in it. */
     void remove(Draft draft) throws IOException {
-        Path file = file(draft.key());
+        Path file = file(draft);
         if (read(file).filter(there -> !isSame(there, withinSizeLimit(draft))).isEmpty()) {
             Files.deleteIfExists(file);
         }
@@ -164,10 +175,18 @@ public final class DraftFiles {
      * Returns the file for the key's draft. The file name is a hash of the key, because the key itself may be too long
      * for a file name or contain illegal characters.
      */
-    private Path file(TreePath key) {
+    private Path file(Draft draft) {
+        TreePath key = draft.key();
         String name =
                 key + (key.separator() == TreePath.SLASH ? "" : "\0" + key.separator()) + (key.isOwnKey() ? "\0" : "");
+        if (!draft.origin().equals(Origin.NONE)) {
+            name = String.join("\0", draft.origin().name(), draft.origin().addressList(), name);
+        }
         byte[] digest = Digests.sha256().digest(name.getBytes(StandardCharsets.UTF_16BE));
-        return folder.resolve(HexFormat.of().formatHex(digest, 0, 16) + SUFFIX);
+        return folder(draft).resolve(HexFormat.of().formatHex(digest, 0, 16) + SUFFIX);
+    }
+
+    private Path folder(Draft draft) {
+        return draft.origin().equals(Origin.NONE) ? folder : folder.resolve(WITH_ORIGIN);
     }
 }

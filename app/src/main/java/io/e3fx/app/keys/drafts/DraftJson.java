@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.drafts;
 
 import io.e3fx.app.session.connection.Format1;
+import io.e3fx.app.session.connection.Origin;
 import io.e3fx.app.ui.diff.MergeProgress;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.KeyEntry;
@@ -23,6 +24,9 @@ final class DraftJson {
     /** The format of a draft with a merge by field, which earlier releases would resume wrongly. It has no new fields. */
     private static final int FIELD_MERGE_VERSION = 3;
 
+    /** The format of a draft that records its connection. */
+    private static final int ORIGIN_VERSION = 4;
+
     private static final String BASE64 = "Base64";
 
     private DraftJson() {}
@@ -30,8 +34,7 @@ final class DraftJson {
     static String render(Draft draft) {
         boolean isByField =
                 draft.merge().filter(merge -> merge.progress().isByField()).isPresent();
-        JsonObject json = JsonObject.EMPTY
-                .with("version", isByField ? FIELD_MERGE_VERSION : VERSION)
+        JsonObject json = header(draft.origin(), isByField)
                 .withAll(json("key", draft.key().bytes()))
                 .with("separator", draft.key().separator())
                 .with("own", draft.key().isOwnKey())
@@ -45,22 +48,34 @@ final class DraftJson {
         return JsonStyle.ASCII.write(json.withoutNulls());
     }
 
+    private static JsonObject header(Origin origin, boolean isByField) {
+        if (origin.equals(Origin.NONE)) {
+            return JsonObject.EMPTY.with("version", isByField ? FIELD_MERGE_VERSION : VERSION);
+        }
+        return JsonObject.EMPTY
+                .with("version", ORIGIN_VERSION)
+                .with("connection", origin.name())
+                .with("addresses", origin.addresses())
+                .with("mergesByField", isByField);
+    }
+
     /**
-     * Parses a draft in format version 1 to 3. For a corrupt draft, throws an IOException, an IllegalArgumentException
+     * Parses a draft in format version 1 to 4. For a corrupt draft, throws an IOException, an IllegalArgumentException
      * or a DateTimeException.
      */
     static Draft parse(String text) throws IOException {
         JsonObject json = JsonObject.parse(text);
         long version = json.number("version");
-        if (version < 1 || version > FIELD_MERGE_VERSION) {
+        if (version < 1 || version > ORIGIN_VERSION) {
             throw new IOException("unknown draft format");
         }
+        boolean isByField = version == FIELD_MERGE_VERSION || json.isTrue("mergesByField");
+        Origin origin = new Origin(json.text("connection"), json.texts("addresses"));
         Optional<UnfinishedMerge> merge = json.get("merged", String.class)
                 .map(merged -> new UnfinishedMerge(
                         node(json, Names.THEIRS),
-                        MergeProgress.parse(
-                                merged, json.require("conflicts", String.class), version == FIELD_MERGE_VERSION)));
-        return new Draft(node(json, Names.BASE), bytes(json, "text"), merge);
+                        MergeProgress.parse(merged, json.require("conflicts", String.class), isByField)));
+        return new Draft(node(json, Names.BASE), bytes(json, "text"), merge, origin);
     }
 
     /** The JSON field names for one version of the key: the draft's base, or a concurrent change. */

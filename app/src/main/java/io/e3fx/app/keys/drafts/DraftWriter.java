@@ -20,7 +20,7 @@ public final class DraftWriter {
 
     private final DraftFiles files;
     private final DraftLimits limits;
-    private final Map<TreePath, Draft> written = new HashMap<>();
+    private final Map<Draft.Id, Draft> written = new HashMap<>();
     private boolean isDeleted;
 
     public DraftWriter(DraftFiles files, DraftLimits limits) {
@@ -33,13 +33,15 @@ public final class DraftWriter {
      *
      * @param problem the first I/O error; the next attempt retries everything that failed
      * @param omitted the keys whose drafts exceed the limits
-     * @param unstored the keys whose latest drafts are not on disk, for either reason
+     * @param unstored the drafts whose latest versions are not on disk, for either reason
      */
-    public record Outcome(Optional<String> problem, List<TreePath> omitted, Set<TreePath> unstored) {}
+    public record Outcome(Optional<String> problem, List<TreePath> omitted, Set<Draft.Id> unstored) {}
 
     /** Moves the drafts of another folder into this one. Call it before {@link #load}. */
-    public synchronized void moveFrom(DraftFiles former) throws IOException {
-        files.moveFrom(former);
+    public synchronized void moveFrom(DraftWriter former) throws IOException {
+        synchronized (former) {
+            files.moveFrom(former.files);
+        }
     }
 
     /** Deletes the folder. Later writes are ignored, so that a delayed one cannot recreate it. */
@@ -50,7 +52,7 @@ public final class DraftWriter {
 
     public synchronized DraftFiles.Found load() throws IOException {
         DraftFiles.Found found = files.load();
-        found.drafts().forEach(draft -> written.put(draft.key(), draft));
+        found.drafts().forEach(draft -> written.put(draft.id(), draft));
         return found;
     }
 
@@ -58,17 +60,12 @@ public final class DraftWriter {
      * Writes new and changed drafts and deletes obsolete ones. If the drafts exceed the storage limits, those already
      * on disk take priority.
      */
-    public synchronized Outcome write(Map<TreePath, Draft> wanted) {
+    public synchronized Outcome write(Map<Draft.Id, Draft> wanted) {
         if (isDeleted) {
             return new Outcome(Optional.empty(), List.of(), Set.of());
         }
         List<String> problems = new ArrayList<>();
         List<TreePath> omitted = new ArrayList<>();
-        for (Draft draft : List.copyOf(written.values())) {
-            if (!wanted.containsKey(draft.key()) && attempt(problems, () -> files.remove(draft))) {
-                written.remove(draft.key());
-            }
-        }
         List<Draft> accepted = new ArrayList<>();
         for (Draft draft : ordered(wanted)) {
             if (!limits.hasCapacity(accepted)) {
@@ -76,20 +73,35 @@ public final class DraftWriter {
                 continue;
             }
             accepted.add(draft);
-            if (!draft.equals(written.get(draft.key())) && attempt(problems, () -> files.save(draft))) {
-                written.put(draft.key(), draft);
+            if (!draft.equals(written.get(draft.id())) && attempt(problems, () -> files.save(draft))) {
+                written.put(draft.id(), draft);
             }
         }
-        Set<TreePath> unstored = wanted.values().stream()
-                .filter(draft -> !draft.equals(written.get(draft.key())))
-                .map(Draft::key)
+        removeObsolete(wanted.keySet(), problems);
+        Set<Draft.Id> unstored = wanted.values().stream()
+                .filter(draft -> !draft.equals(written.get(draft.id())))
+                .map(Draft::id)
                 .collect(Collectors.toUnmodifiableSet());
         return new Outcome(problems.stream().findFirst(), List.copyOf(omitted), unstored);
     }
 
-    private List<Draft> ordered(Map<TreePath, Draft> wanted) {
+    /** A draft whose origin has changed keeps its old file until the new one exists. */
+    private void removeObsolete(Set<Draft.Id> wanted, List<String> problems) {
+        Set<TreePath> withoutFile = wanted.stream()
+                .filter(id -> !written.containsKey(id))
+                .map(Draft.Id::key)
+                .collect(Collectors.toSet());
+        for (Draft draft : List.copyOf(written.values())) {
+            boolean isObsolete = !wanted.contains(draft.id()) && !withoutFile.contains(draft.key());
+            if (isObsolete && attempt(problems, () -> files.remove(draft))) {
+                written.remove(draft.id());
+            }
+        }
+    }
+
+    private List<Draft> ordered(Map<Draft.Id, Draft> wanted) {
         return wanted.values().stream()
-                .sorted(Comparator.comparing((Draft draft) -> !written.containsKey(draft.key()))
+                .sorted(Comparator.comparing((Draft draft) -> !written.containsKey(draft.id()))
                         .thenComparing(Draft::key))
                 .toList();
     }

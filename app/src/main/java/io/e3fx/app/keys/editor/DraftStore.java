@@ -3,6 +3,9 @@ package io.e3fx.app.keys.editor;
 import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.drafts.DraftFiles;
 import io.e3fx.app.keys.drafts.DraftWriter;
+import io.e3fx.app.session.connection.Origin;
+import io.e3fx.app.session.connection.Ownership;
+import io.e3fx.app.session.connection.Ownership.Owner;
 import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
@@ -10,20 +13,24 @@ import io.e3fx.client.tree.TreePath;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.util.Subscription;
 
 /**
- * Restores and persists the drafts of one cluster for all pages that show it. Edits reach the disk after a short delay,
- * so they survive a crash. A key has at most one draft: while one page owns it, no other page can edit the key. When a
- * page closes, its drafts move to another page, or wait for the next one to open. Confined to the FX thread; disk
- * writes run in the background.
+ * Restores and persists the drafts of one cluster ID for all pages that have it. Edits reach the disk after a short
+ * delay, so they survive a crash. A connection has at most one draft of a key: while one of its pages owns it, the
+ * others cannot edit the key. When a page closes, its drafts move to another page of its connection, or wait for the
+ * next one to open. Confined to the FX thread; disk writes run in the background.
  */
 final class DraftStore {
 
@@ -43,16 +50,16 @@ final class DraftStore {
     private static final Duration MAX_RETRY = Duration.ofMinutes(1);
 
     private final DraftWriter writer;
-    private final Optional<DraftFiles> former;
+    private final Optional<DraftWriter> former;
     private final Background background;
     private final Duration firstRetry;
     private final List<Page> pages = new ArrayList<>();
 
     /** Drafts that no page owns. */
-    private final Map<TreePath, Draft> unowned = new HashMap<>();
+    private final Map<Draft.Id, Draft> unowned = new HashMap<>();
 
     private final Object lock = new Object();
-    private Map<TreePath, Draft> wanted = Map.of();
+    private Map<Draft.Id, Draft> wanted = Map.of();
     private boolean isScheduled;
 
     private boolean isLoading;
@@ -67,7 +74,7 @@ final class DraftStore {
      *
      * @param former a folder whose drafts are moved into this store
      */
-    DraftStore(DraftWriter writer, Optional<DraftFiles> former, Background background, Duration firstRetry) {
+    DraftStore(DraftWriter writer, Optional<DraftWriter> former, Background background, Duration firstRetry) {
         this.writer = writer;
         this.former = former;
         this.background = background;
@@ -76,11 +83,11 @@ final class DraftStore {
     }
 
     /**
-     * Registers a page. Drafts that belong to no other page are restored into its editor. The page's drafts are then
+     * Registers a page. Its connection's unowned drafts are restored into its editor. The page's drafts are then
      * persisted until the returned subscription is cancelled.
      */
-    Subscription join(EditorViewModel editor, Drafts.Listener listener) {
-        Page page = new Page(editor, listener);
+    Drafts.Membership join(Ownership ownership, EditorViewModel editor, Drafts.Listener listener) {
+        Page page = new Page(ownership, editor, listener);
         pages.add(page);
         editor.setOtherDraftCheck(key -> hasDraftInOtherPage(key, page));
         if (isLoaded) {
@@ -92,20 +99,24 @@ final class DraftStore {
                 report(new Drafts.StorageError.NotWritten(failure.details()));
             });
         }
-        return () -> leave(page);
+        return page;
     }
 
     /** Returns the keys that have a draft, which may not be on disk yet; absent until the files have been read. */
-    Optional<Set<TreePath>> keys() {
-        return isLoaded ? Optional.of(all().keySet()) : Optional.empty();
+    Optional<List<TreePath>> keys() {
+        return isLoaded ? Optional.of(keysOf(all().keySet())) : Optional.empty();
+    }
+
+    private static List<TreePath> keysOf(Set<Draft.Id> drafts) {
+        return drafts.stream().map(Draft.Id::key).toList();
     }
 
     /** Writes the drafts without the usual delay, and reports the keys of those that are still not on disk. */
-    void flush(Consumer<Set<TreePath>> done) {
+    void flush(Consumer<List<TreePath>> done) {
         pages.forEach(page -> page.editor.finishTyping());
-        Map<TreePath, Draft> next = all();
+        Map<Draft.Id, Draft> next = all();
         if (next.isEmpty()) {
-            done.accept(Set.of());
+            done.accept(List.of());
             return;
         }
         synchronized (lock) {
@@ -115,11 +126,11 @@ final class DraftStore {
                 this::write,
                 outcome -> {
                     written(outcome);
-                    done.accept(outcome.unstored());
+                    done.accept(keysOf(outcome.unstored()));
                 },
                 defect -> {
                     crashed(defect);
-                    done.accept(next.keySet());
+                    done.accept(keysOf(next.keySet()));
                 });
     }
 
@@ -143,7 +154,7 @@ final class DraftStore {
 
     private void loaded(DraftFiles.Found found) {
         isLoaded = true;
-        found.drafts().forEach(draft -> unowned.putIfAbsent(draft.key(), draft));
+        found.drafts().forEach(draft -> unowned.putIfAbsent(draft.id(), draft));
         if (!pages.isEmpty() && !found.corrupt().isEmpty()) {
             pages.getFirst().listener.corrupt(found.corrupt().size());
         }
@@ -152,9 +163,7 @@ final class DraftStore {
     }
 
     private void attach(Page page) {
-        List<Draft> restored = List.copyOf(unowned.values());
-        unowned.clear();
-        page.take(restored);
+        page.restore(page.unowned(Owner.THIS_CONNECTION::equals));
         page.subscription = page.editor.draftsProperty().subscribe(_ -> scheduleWrite());
     }
 
@@ -165,18 +174,24 @@ final class DraftStore {
         if (!pages.remove(page)) {
             return;
         }
-        Collection<Draft> left = page.editor.draftsProperty().get().values();
-        if (pages.isEmpty() || !isLoaded) {
-            left.forEach(draft -> unowned.putIfAbsent(draft.key(), draft));
-        } else {
-            pages.getFirst().take(left);
+        page.drafts().forEach(draft -> unowned.put(draft.id(), draft));
+        if (isLoaded) {
+            siblings(page).findFirst().ifPresent(next -> next.restore(next.unowned(Owner.THIS_CONNECTION::equals)));
+            offerUnclaimed();
         }
     }
 
+    private Stream<Page> siblings(Page page) {
+        return pages.stream().filter(other -> other != page && other.origin().isSameConnection(page.origin()));
+    }
+
     private boolean hasDraftInOtherPage(TreePath key, Page page) {
-        return pages.stream()
-                .anyMatch(other ->
-                        other != page && other.editor.draftsProperty().get().containsKey(key));
+        return siblings(page)
+                .anyMatch(other -> other.editor.draftsProperty().get().containsKey(key));
+    }
+
+    private void offerUnclaimed() {
+        pages.forEach(page -> page.listener.unclaimed(page.unowned(owner -> owner != Owner.ANOTHER_CONNECTION)));
     }
 
     private void report(Drafts.StorageError storageError) {
@@ -185,15 +200,15 @@ final class DraftStore {
         }
     }
 
-    /** Returns all drafts to persist. If two pages have a draft of the same key, the first page wins. */
-    private Map<TreePath, Draft> all() {
-        Map<TreePath, Draft> all = new HashMap<>(unowned);
-        pages.forEach(page -> page.editor.draftsProperty().get().forEach(all::putIfAbsent));
+    /** Returns all drafts to persist. If two pages have a draft with the same ID, the first page wins. */
+    private Map<Draft.Id, Draft> all() {
+        Map<Draft.Id, Draft> all = new HashMap<>(unowned);
+        pages.reversed().forEach(page -> page.drafts().forEach(draft -> all.put(draft.id(), draft)));
         return Map.copyOf(all);
     }
 
     private void scheduleWrite() {
-        Map<TreePath, Draft> next = all();
+        Map<Draft.Id, Draft> next = all();
         synchronized (lock) {
             wanted = next;
             if (isScheduled) {
@@ -217,7 +232,7 @@ final class DraftStore {
         }
     }
 
-    private Map<TreePath, Draft> take() {
+    private Map<Draft.Id, Draft> take() {
         synchronized (lock) {
             isScheduled = false;
             return wanted;
@@ -233,8 +248,13 @@ final class DraftStore {
         }
     }
 
-    private void showUnstored(Set<TreePath> keys) {
-        pages.forEach(page -> page.editor.setUnstoredDrafts(keys));
+    private void showUnstored(Set<Draft.Id> drafts) {
+        for (Page page : pages) {
+            page.editor.setUnstoredDrafts(drafts.stream()
+                    .filter(id -> id.origin().equals(page.origin()))
+                    .map(Draft.Id::key)
+                    .collect(Collectors.toUnmodifiableSet()));
+        }
     }
 
     private void crashed(EtcdException defect) {
@@ -274,21 +294,82 @@ final class DraftStore {
     }
 
     /** One page that shows the cluster. */
-    private static final class Page {
+    private final class Page implements Drafts.Membership {
         private final EditorViewModel editor;
         private final Drafts.Listener listener;
         private Subscription subscription = Subscription.EMPTY;
+        private Ownership ownership;
 
-        Page(EditorViewModel editor, Drafts.Listener listener) {
+        Page(Ownership ownership, EditorViewModel editor, Drafts.Listener listener) {
+            this.ownership = ownership;
             this.editor = editor;
             this.listener = listener;
         }
 
-        void take(Collection<Draft> restored) {
-            editor.restore(restored);
-            if (!restored.isEmpty()) {
-                listener.restored(restored.stream().map(Draft::key).sorted().toList());
+        Origin origin() {
+            return ownership.own();
+        }
+
+        List<Draft> drafts() {
+            return editor.draftsProperty().get().values().stream()
+                    .map(draft -> draft.with(origin()))
+                    .toList();
+        }
+
+        /** Of several drafts of a key, the one with exactly this page's origin is first. */
+        List<Draft> unowned(Predicate<Owner> filter) {
+            return unowned.values().stream()
+                    .filter(draft -> filter.test(ownership.ofDraft(draft.origin())))
+                    .sorted(Comparator.comparing(Draft::key)
+                            .thenComparing(draft -> !draft.origin().equals(origin())))
+                    .toList();
+        }
+
+        @Override
+        public void update(Ownership now) {
+            boolean isRenamed = !now.own().equals(origin());
+            ownership = now;
+            offerUnclaimed();
+            if (isLoaded && isRenamed) {
+                scheduleWrite();
             }
+        }
+
+        @Override
+        public void restore(List<Draft> drafts) {
+            if (!pages.contains(this)) {
+                return;
+            }
+            Map<TreePath, Draft> taken = new LinkedHashMap<>();
+            for (Draft draft : drafts) {
+                TreePath key = draft.key();
+                boolean isEdited = taken.containsKey(key) || isEditing(key);
+                if (!isEdited && unowned.remove(draft.id(), draft)) {
+                    taken.put(key, draft);
+                }
+            }
+            editor.restore(taken.values());
+            if (!taken.isEmpty()) {
+                listener.restored(List.copyOf(taken.keySet()));
+            }
+            offerUnclaimed();
+        }
+
+        @Override
+        public boolean isEditing(TreePath key) {
+            return editor.draftKeys().contains(key) || hasDraftInOtherPage(key, this);
+        }
+
+        @Override
+        public void discard(List<Draft> drafts) {
+            drafts.forEach(draft -> unowned.remove(draft.id(), draft));
+            offerUnclaimed();
+            scheduleWrite();
+        }
+
+        @Override
+        public void unsubscribe() {
+            leave(this);
         }
     }
 }

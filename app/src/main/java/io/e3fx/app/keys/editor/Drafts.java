@@ -1,8 +1,10 @@
 package io.e3fx.app.keys.editor;
 
+import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.drafts.DraftFiles;
 import io.e3fx.app.keys.drafts.DraftLimits;
 import io.e3fx.app.keys.drafts.DraftWriter;
+import io.e3fx.app.session.connection.Ownership;
 import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.tree.TreePath;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
 import javafx.util.Subscription;
 
 /**
- * The drafts of all clusters that are open in this process. All pages of a cluster share one store, so they cannot
+ * The drafts of all clusters that are open in this process. All pages with one cluster ID share a store, so they cannot
  * overwrite each other's drafts. Confined to the FX thread.
  */
 public final class Drafts {
@@ -50,11 +52,29 @@ public final class Drafts {
         /** Called when drafts were restored. The list is never empty. */
         void restored(List<TreePath> keys);
 
+        /** Reports the drafts that may belong to this page, which only the user can tell. The list may be empty. */
+        void unclaimed(List<Draft> drafts);
+
         /** Called when {@code count} files could not be read and were renamed. */
         void corrupt(int count);
 
         /** Called when drafts cannot be persisted. Not repeated until the problem has cleared. */
         void warn(StorageError error);
+    }
+
+    /** A page's link to the stored drafts. When it is cancelled, its drafts pass to the connection's next page. */
+    public interface Membership extends Subscription {
+        /** Reports a change of the connections, such as a rename. */
+        void update(Ownership ownership);
+
+        /** Whether a page of this connection has a draft of the key. */
+        boolean isEditing(TreePath key);
+
+        /** Moves unclaimed drafts into the page's editor, except those of keys that it is editing. */
+        void restore(List<Draft> drafts);
+
+        /** Deletes unclaimed drafts. */
+        void discard(List<Draft> drafts);
     }
 
     /** The reason why drafts cannot be persisted. */
@@ -71,20 +91,21 @@ public final class Drafts {
     }
 
     /**
-     * Restores the cluster's stored drafts into the editor, and persists the editor's drafts until the subscription is
-     * cancelled. After the cancellation, the drafts pass to the next editor of the same cluster.
+     * Restores the connection's stored drafts into the editor, and persists the editor's drafts.
      *
      * @param storageId names the folder of the drafts
      * @param clusterId differs from {@code storageId} for a local cluster, whose drafts earlier releases stored under this ID
      */
-    public Subscription join(String storageId, String clusterId, EditorViewModel editor, Listener listener) {
+    public Membership join(
+            String storageId, String clusterId, Ownership ownership, EditorViewModel editor, Listener listener) {
         boolean inherits = !clusterId.equals(storageId) && !stores.containsKey(clusterId);
-        Optional<DraftFiles> former = inherits ? Optional.of(files(clusterId)) : Optional.empty();
-        DraftStore store =
-                stores.computeIfAbsent(storageId, id -> new DraftStore(writer(id), former, background, firstRetry));
-        // A tab that reaches a local cluster by its address knows only the cluster ID.
-        stores.putIfAbsent(clusterId, store);
-        return store.join(editor, listener);
+        Optional<DraftWriter> former =
+                inherits ? Optional.of(store(clusterId, Optional.empty()).writer()) : Optional.empty();
+        return store(storageId, former).join(ownership, editor, listener);
+    }
+
+    private DraftStore store(String id, Optional<DraftWriter> former) {
+        return stores.computeIfAbsent(id, _ -> new DraftStore(writer(id), former, background, firstRetry));
     }
 
     /** Writes all drafts now, also those of closed tabs, and reports the keys of those that could not be stored. */
@@ -129,8 +150,7 @@ public final class Drafts {
 
     /** Deletes the drafts that are stored under this ID. Close their pages first. */
     public void delete(String storageId, Consumer<String> failed) {
-        Optional<DraftStore> store = Optional.ofNullable(stores.get(storageId));
-        store.ifPresent(open -> stores.values().removeIf(open::equals));
+        Optional<DraftStore> store = Optional.ofNullable(stores.remove(storageId));
         DraftWriter writer = store.map(DraftStore::writer).orElseGet(() -> writer(storageId));
         background.run(() -> deleteAll(writer), problem -> problem.ifPresent(failed));
     }

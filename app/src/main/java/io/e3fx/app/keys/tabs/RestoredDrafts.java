@@ -1,34 +1,74 @@
 package io.e3fx.app.keys.tabs;
 
+import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.editor.Drafts;
+import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.ui.Banner;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.client.tree.TreePath;
 import java.util.List;
+import java.util.Optional;
+import javafx.scene.control.Button;
 import javafx.util.Subscription;
 
-/** Restores a cluster's drafts and notifies the user. */
+/** Restores a connection's drafts, and offers those whose connection is in doubt. */
 public final class RestoredDrafts implements Drafts.Listener {
 
     private final Page page;
-    private Subscription joined = Subscription.EMPTY;
+    private final Banner banner = new Banner();
+    private final Button review;
+    private final Button dismiss;
+    private Optional<Drafts.Membership> joined = Optional.empty();
+    private List<Draft> unclaimed = List.of();
 
-    public RestoredDrafts(Page page) {
+    public RestoredDrafts(Page page, Banners banners) {
         this.page = page;
+        Controls ui = page.controls("unclaimed");
+        review = ui.button(
+                "review", () -> joined.ifPresent(store -> new UnclaimedDialog(page, unclaimed, store).show()));
+        dismiss = ui.button("dismiss", banner::hide);
+        banner.setId("unclaimed");
+        banners.add(Banners.Source.DRAFTS, banner);
     }
 
     /** Restores the drafts and persists further edits. See {@link Drafts#join}. */
     public void open(String storageId, String clusterId) {
-        joined = page.context()
+        joined = Optional.of(page.context()
                 .drafts()
-                .join(storageId, clusterId, page.cluster().editor(), this);
+                .join(
+                        storageId,
+                        clusterId,
+                        page.host().ownership(page.cluster()),
+                        page.cluster().editor(),
+                        this));
+    }
+
+    /** Follows an edit of the connections, after it has reached all tabs. */
+    public void connectionsChanged() {
+        page.context()
+                .background()
+                .mailbox()
+                .post(() -> joined.ifPresent(store -> store.update(page.host().ownership(page.cluster()))));
     }
 
     /**
-     * Stops persisting this page's drafts. Another open page of the same cluster receives them. If there is none, they
-     * stay on disk until the cluster is opened again.
+     * Stops persisting this page's drafts. Another open page of the same connection receives them. If there is none,
+     * they stay on disk until the connection is opened again.
      */
     public void close() {
-        joined.unsubscribe();
+        joined.ifPresent(Subscription::unsubscribe);
+        joined = Optional.empty();
+    }
+
+    @Override
+    public void unclaimed(List<Draft> drafts) {
+        if (drafts.isEmpty()) {
+            banner.hide();
+        } else if (!drafts.equals(unclaimed)) {
+            banner.display(Banner.Tone.INFO, page.text("unclaimed.banner", drafts.size()), "", review, dismiss);
+        }
+        unclaimed = drafts;
     }
 
     @Override

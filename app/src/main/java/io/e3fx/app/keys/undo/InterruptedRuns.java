@@ -94,7 +94,7 @@ final class InterruptedRuns {
     private void recover() {
         if (!hasRecovered && page.session().clusterId().isPresent()) {
             hasRecovered = true;
-            changes.recover((file, failure) -> {
+            changes.recover(page.host().ownership(page.cluster()), (file, failure) -> {
                 ShownErrors.logCause(failure);
                 page.host().warn(page.text("interrupted.unreadable", file, String.valueOf(failure.getMessage())));
             });

@@ -1,5 +1,7 @@
 package io.e3fx.app.keys.undo;
 
+import io.e3fx.app.session.connection.Origin;
+import io.e3fx.app.session.connection.Ownership;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.Event;
@@ -240,8 +242,9 @@ public final class UndoViewModel implements AutoCloseable {
     }
 
     /** Adds the cluster's unfinished runs to the journal. A file that cannot be read is reported on the FX thread. */
-    void recover(BiConsumer<Path, IOException> unreadable) {
+    void recover(Ownership ownership, BiConsumer<Path, IOException> unreadable) {
         background.execute(() -> journalHolder.recover(
+                addresses -> ownership.isOpenElsewhere(Origin.at(addresses)),
                 (file, failure) -> background.mailbox().post(() -> unreadable.accept(file, failure))));
     }
 

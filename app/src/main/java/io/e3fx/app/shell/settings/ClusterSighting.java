@@ -1,6 +1,7 @@
 package io.e3fx.app.shell.settings;
 
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.Origin;
 import io.e3fx.client.members.Hosts;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
@@ -45,12 +46,12 @@ public record ClusterSighting(
 
     /** Whether the address was entered, in any spelling. */
     boolean isEntered(String address) {
-        return entered.stream().anyMatch(own -> isSame(own, address));
+        return entered.stream().anyMatch(own -> Origin.isSameAddress(own, address));
     }
 
     /** Whether the address is known to lead to this cluster. */
     boolean isAt(String address) {
-        return isEntered(address) || located.stream().anyMatch(own -> isSame(own, address));
+        return isEntered(address) || located.stream().anyMatch(own -> Origin.isSameAddress(own, address));
     }
 
     /**
@@ -58,10 +59,10 @@ public record ClusterSighting(
      * tunnel. A loopback host says too little, unless the port and the tunnel match too.
      */
     boolean mayBeAt(String address) {
-        Optional<String> host = endpoint(address).map(Endpoint::host).filter(name -> !Hosts.isRelative(name));
+        Optional<String> host = Origin.endpoint(address).map(Endpoint::host).filter(name -> !Hosts.isRelative(name));
         return advertised.stream()
-                .anyMatch(url -> isSame(url, address)
-                        || endpoint(url)
+                .anyMatch(url -> Origin.isSameAddress(url, address)
+                        || Origin.endpoint(url)
                                 .flatMap(own -> host.filter(own.host()::equalsIgnoreCase))
                                 .isPresent());
     }
@@ -69,26 +70,5 @@ public record ClusterSighting(
     /** Whether this can be the cluster with the given ID, because the IDs are equal or one of them is unknown. */
     boolean allowsId(String other) {
         return clusterId.isEmpty() || other.isEmpty() || clusterId.equals(other);
-    }
-
-    private static boolean isSame(String first, String second) {
-        return first.equals(second)
-                || (tunnel(first).equals(tunnel(second))
-                        && endpoint(first)
-                                .flatMap(one -> endpoint(second).filter(other -> Hosts.isSame(one, other)))
-                                .isPresent());
-    }
-
-    private static String tunnel(String address) {
-        int space = address.indexOf(' ');
-        return space < 0 ? "" : address.substring(space);
-    }
-
-    private static Optional<Endpoint> endpoint(String address) {
-        try {
-            return Optional.of(Endpoint.parse(address.split(" ", 2)[0]));
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
     }
 }

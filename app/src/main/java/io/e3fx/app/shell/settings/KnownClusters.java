@@ -11,6 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What the app remembers about clusters between runs. Immutable.
@@ -152,6 +154,14 @@ public record KnownClusters(
         return new KnownClusters(connections, open, recent, tabs, production, marks, keyspaces, next);
     }
 
+    /** The IDs of the keyspaces that have marks, open keys or a browsing state. */
+    List<String> keyspaceIds() {
+        return Stream.of(marks.keySet(), tabs.keySet(), browsing.keySet())
+                .flatMap(Set::stream)
+                .distinct()
+                .toList();
+    }
+
     boolean has(String clusterId) {
         return tabs.containsKey(clusterId) || marks.containsKey(clusterId) || browsing.containsKey(clusterId);
     }
@@ -162,7 +172,9 @@ public record KnownClusters(
 
     /** Replaces the bookmarks and watched paths of a cluster. */
     KnownClusters with(String clusterId, Marks newMarks) {
-        Map<String, Marks> next = putFirst(marks, clusterId, newMarks, newMarks.equals(Marks.NONE), MAX_MARKS);
+        // Without its empty entry, a remote keyspace would inherit the removed marks again.
+        boolean isObsolete = newMarks.equals(Marks.NONE) && !KeyspaceIds.hasAddresses(clusterId);
+        Map<String, Marks> next = putFirst(marks, clusterId, newMarks, isObsolete, MAX_MARKS);
         return new KnownClusters(connections, open, recent, tabs, production, next, keyspaces, browsing);
     }
 

@@ -4,7 +4,10 @@ import io.e3fx.app.connect.Connection;
 import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.keys.tree.Browsing;
+import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.Origin;
+import io.e3fx.app.session.connection.Ownership;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.RecentExports;
 import io.e3fx.client.ApiVersion;
@@ -17,6 +20,7 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.stage.Stage;
+import javafx.util.Subscription;
 
 /** Holds the current settings, saves changes in the background, and restores the window's position. */
 public final class SettingsStore {
@@ -141,6 +145,28 @@ public final class SettingsStore {
         clusters.set(clusters.get().withOpen(pages));
     }
 
+    /** Relates the tab with this connection name, which may be empty, to the other connections. */
+    public Ownership ownership(String name, ConnectionSettings access) {
+        if (access.localId().isPresent()) {
+            return Ownership.LOCAL;
+        }
+        KnownClusters known = clusters.get();
+        return new Ownership(
+                new Origin(name, access.storageKeys()),
+                known.connections().stream().map(SettingsStore::origin).toList(),
+                known.openConnections().stream().map(SettingsStore::origin).toList(),
+                known.recent().stream().map(Origin::at).toList());
+    }
+
+    /** Calls back when the saved connections or their tabs change. */
+    public Subscription onConnectionsChanged(Runnable changed) {
+        return clusters.map(known -> List.of(known.connections(), known.open())).subscribe((_, _) -> changed.run());
+    }
+
+    private static Origin origin(Connection connection) {
+        return new Origin(connection.name(), connection.form().storageKeys());
+    }
+
     /** Stores the keyspace that the user selected. */
     public void rememberKeyspace(ConnectionSettings access) {
         String address = access.storageKeys().getFirst();
@@ -222,18 +248,36 @@ public final class SettingsStore {
     }
 
     public void rememberMarks(String clusterId, KnownClusters.Marks marks) {
-        clusters.set(clusters.get().with(clusterId, marks));
+        if (!marks.equals(marks(clusterId))) {
+            clusters.set(clusters.get().with(clusterId, marks));
+        }
     }
 
-    /** Moves a keyspace's open keys, marks and browsing state to another ID, unless that has some already. */
-    public void move(String formerId, String id) {
+    /** Returns the ID of the open keys, marks and browsing state with which a page would start. */
+    public String sourceId(String clusterId, ConnectionSettings access) {
         KnownClusters known = clusters.get();
-        if (known.has(formerId) && !known.has(id)) {
-            clusters.set(known.without(formerId)
-                    .with(id, tabs(formerId))
-                    .with(id, marks(formerId))
-                    .with(id, browsing(formerId)));
+        if (access.localId().isPresent()) {
+            String id = KeyspaceSession.keyspaceId(access.localId().get(), access.api());
+            return known.has(id) ? id : clusterId;
         }
+        return KeyspaceIds.source(clusterId, ownership("", access), known.keyspaceIds());
+    }
+
+    /** Returns the ID under which a page stores that state, after copying the {@linkplain #sourceId source} there. */
+    public String claimId(String clusterId, ConnectionSettings access) {
+        String source = sourceId(clusterId, access);
+        String id = access.localId()
+                .map(local -> KeyspaceSession.keyspaceId(local, access.api()))
+                .orElseGet(() -> KeyspaceIds.own(
+                        clusterId, ownership("", access), clusters.get().keyspaceIds()));
+        rememberTabs(id, tabs(source));
+        rememberMarks(id, marks(source));
+        rememberBrowsing(id, browsing(source));
+        // A remote cluster may have a twin that still needs the source.
+        if (access.localId().isPresent() && !source.equals(id)) {
+            clusters.set(clusters.get().without(source));
+        }
+        return id;
     }
 
     /** Forgets a keyspace of a deleted local cluster. */

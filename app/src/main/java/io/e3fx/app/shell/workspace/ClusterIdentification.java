@@ -3,48 +3,49 @@ package io.e3fx.app.shell.workspace;
 import io.e3fx.app.keys.tabs.RestoredDrafts;
 import io.e3fx.app.keys.tabs.RestoredTabs;
 import io.e3fx.app.keys.tree.Browsing;
+import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.shell.settings.KnownClusters;
 import io.e3fx.app.shell.settings.SettingsStore;
-import java.util.List;
 import java.util.function.Consumer;
 import javafx.beans.property.ObjectProperty;
 import javafx.util.Subscription;
 
 /**
- * Passes the storage ID to listeners on the first successful connection, so that they can restore their saved state.
+ * Passes the storage ID to a listener on the first successful connection, so that it can restore the saved state.
  * Confined to the FX thread.
  */
 final class ClusterIdentification {
 
     private final ClusterViewModel cluster;
-    private final List<Consumer<String>> listeners;
+    private final Consumer<String> listener;
     private boolean isIdentified;
 
-    private ClusterIdentification(ClusterViewModel cluster, List<Consumer<String>> listeners) {
+    private ClusterIdentification(ClusterViewModel cluster, Consumer<String> listener) {
         this.cluster = cluster;
-        this.listeners = List.copyOf(listeners);
+        this.listener = listener;
     }
 
     /** Restores a page's saved drafts, marks, expanded directories, columns and tabs, and keeps saving them until unsubscribed. */
-    static Subscription restore(Page page, ClusterViewModel cluster, SettingsStore settingsStore) {
-        RestoredDrafts drafts = new RestoredDrafts(page);
+    static Subscription restore(Page page, Banners banners, ClusterViewModel cluster, SettingsStore settingsStore) {
+        RestoredDrafts drafts = new RestoredDrafts(page, banners);
         RestoredTabs keys = new RestoredTabs(
                 cluster.tabs(),
                 cluster.access(),
                 page.context().background(),
                 cluster.keys().top());
-        ClusterIdentification identification = new ClusterIdentification(
-                cluster,
-                List.of(
-                        id -> drafts.open(id, cluster.session().clusterId().orElse(id)),
-                        id -> cluster.session().clusterId().ifPresent(former -> settingsStore.move(former, id)),
-                        id -> openMarks(id, cluster, settingsStore),
-                        id -> page.scope().add(openBrowsing(id, cluster, settingsStore)),
-                        id -> keys.open(settingsStore.tabs(id), now -> settingsStore.rememberTabs(id, now))));
+        ClusterIdentification identification = new ClusterIdentification(cluster, storageId -> {
+            String clusterId = cluster.session().clusterId().orElse(storageId);
+            drafts.open(storageId, clusterId);
+            String id = settingsStore.claimId(clusterId, cluster.session().access());
+            openMarks(id, cluster, settingsStore);
+            page.scope().add(openBrowsing(id, cluster, settingsStore));
+            keys.open(settingsStore.tabs(id), now -> settingsStore.rememberTabs(id, now));
+        });
         return cluster.statusProperty()
                 .subscribe(identification::changed)
+                .and(settingsStore.onConnectionsChanged(drafts::connectionsChanged))
                 .and(keys::close)
                 .and(drafts::close);
     }
@@ -79,7 +80,7 @@ final class ClusterIdentification {
         if (!isIdentified && status.isConnected()) {
             cluster.session().storageId().ifPresent(id -> {
                 isIdentified = true;
-                listeners.forEach(listener -> listener.accept(id));
+                listener.accept(id);
             });
         }
     }

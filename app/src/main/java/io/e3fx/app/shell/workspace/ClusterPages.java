@@ -9,7 +9,6 @@ import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.KeySource;
-import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Keyspaces;
 import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -324,9 +323,8 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
         shareOverview();
         showCounts();
         ApiVersion other = access().api().other();
-        Optional<String> localId = access().localId().map(id -> KeyspaceSession.keyspaceId(id, other));
-        boolean isWatched = Stream.concat(localId.stream(), keyspaces.clusterId(other).stream())
-                .anyMatch(id -> !settingsStore.marks(id).watched().isEmpty());
+        String id = settingsStore.sourceId(keyspaces.clusterId(other).orElse(""), access().with(other));
+        boolean isWatched = !settingsStore.marks(id).watched().isEmpty();
         if (isWatched && now.of(other).isPresent() && !pages.containsKey(other)) {
             var _ = open(access().with(other));
         }

@@ -236,7 +236,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         subscriptions.add(permissions.follow());
         subscriptions.add(production.follow());
         subscriptions.watch(safeguard.markedProperty(), isMarked -> pseudoClassStateChanged(PRODUCTION, isMarked));
-        subscriptions.add(ClusterIdentification.restore(page, cluster, settingsStore));
+        subscriptions.add(ClusterIdentification.restore(page, banners(), cluster, settingsStore));
         commands.denyAllWhen(visibleProperty()
                 .map(isShown -> isShown ? Optional.empty() : Optional.of(texts.get("local.notReady"))));
         if (!isWaiting()) {

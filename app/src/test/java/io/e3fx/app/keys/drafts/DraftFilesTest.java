@@ -56,7 +56,7 @@ class DraftFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"format-1/all-fields/drafts, 1", "format-2/drafts, 9", "format-3/drafts, 1"})
+    @CsvSource({"format-1/all-fields/drafts, 1", "format-2/drafts, 9", "format-3/drafts, 1", "release-1.6.0/drafts, 2"})
     void loadsAndResavesDraftsOfEachFormatWithoutLoss(
             String recording, int count, @TempDir Path recorded, @TempDir Path saved) throws Exception {
         RecordedFiles.copy(recording, recorded);

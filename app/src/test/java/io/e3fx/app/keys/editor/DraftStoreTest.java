@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.drafts.DraftLimits;
 import io.e3fx.app.keys.tree.KeyNodes;
+import io.e3fx.app.session.RecordedFiles;
+import io.e3fx.app.session.connection.Origin;
+import io.e3fx.app.session.connection.Ownership;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
@@ -19,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -26,6 +30,8 @@ import javafx.util.Subscription;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DraftStoreTest {
 
@@ -36,6 +42,7 @@ class DraftStoreTest {
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
     private final List<List<String>> restored = new ArrayList<>();
     private final List<Drafts.StorageError> errors = new CopyOnWriteArrayList<>();
+    private List<Draft> unclaimed = List.of();
 
     @TempDir
     Path home;
@@ -44,6 +51,11 @@ class DraftStoreTest {
         @Override
         public void restored(List<TreePath> drafts) {
             restored.add(drafts.stream().map(TreePath::toString).toList());
+        }
+
+        @Override
+        public void unclaimed(List<Draft> drafts) {
+            unclaimed = drafts;
         }
 
         @Override
@@ -104,7 +116,7 @@ class DraftStoreTest {
     void reportsDraftsBeyondTheLimit() {
         EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
         DraftLimits two = new DraftLimits(2, 1_000);
-        new Drafts(home, background, two, Duration.ofSeconds(1)).join("one", "one", editor, listener);
+        new Drafts(home, background, two, Duration.ofSeconds(1)).join("one", "one", Ownership.LOCAL, editor, listener);
         type(editor, "/a", "1");
         type(editor, "/b", "2");
         assertThat(errors).isEmpty();
@@ -121,7 +133,7 @@ class DraftStoreTest {
         Path obstacle = Files.createFile(home.resolve("local"));
         Drafts drafts = new Drafts(home, background);
         EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
-        Subscription tab = drafts.join("local", "id", editor, listener);
+        Subscription tab = drafts.join("local", "id", Ownership.LOCAL, editor, listener);
         type(editor, "/lost", "1");
         type(join(drafts), "/stored", "2");
         tab.unsubscribe();
@@ -170,7 +182,8 @@ class DraftStoreTest {
     void retriesFailedDiskWriteAndWarnsOnce() throws Exception {
         Path blocked = Files.writeString(home.resolve("one"), "a file where the folder should be");
         EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
-        new Drafts(home, background, DraftLimits.DEFAULTS, Duration.ofMillis(50)).join("one", "one", editor, listener);
+        new Drafts(home, background, DraftLimits.DEFAULTS, Duration.ofMillis(50))
+                .join("one", "one", Ownership.LOCAL, editor, listener);
         type(editor, "/a", "1");
         type(editor, "/b", "2");
         assertThat(errors).hasSize(1).first().isInstanceOf(Drafts.StorageError.NotWritten.class);
@@ -207,9 +220,9 @@ class DraftStoreTest {
     void draftsOfClosedTabMoveToAnotherTabEvenIfOpenedLater() {
         Drafts drafts = new Drafts(home, background);
         EditorViewModel first = new EditorViewModel(keys, background, kit.clock());
-        Subscription page = drafts.join("one", "one", first, listener);
+        Subscription page = drafts.join("one", "one", Ownership.LOCAL, first, listener);
         EditorViewModel second = new EditorViewModel(keys, background, kit.clock());
-        Subscription other = drafts.join("one", "one", second, listener);
+        Subscription other = drafts.join("one", "one", Ownership.LOCAL, second, listener);
         type(first, "/k", "mine");
         page.unsubscribe();
         assertThat(restored).isEqualTo(List.of(List.of("/k")));
@@ -231,7 +244,7 @@ class DraftStoreTest {
 
         for (String clusterId : List.of("one", "after-reset")) {
             EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
-            new Drafts(home, background).join("local", clusterId, editor, listener);
+            new Drafts(home, background).join("local", clusterId, Ownership.LOCAL, editor, listener);
             assertThat(editor.draftKeys()).containsExactly(TreePath.of("/k"));
         }
     }
@@ -256,13 +269,69 @@ class DraftStoreTest {
         assertThat(join(drafts).draftKeys()).isEmpty();
     }
 
+    @Test
+    void olderDraftKeepsItsFileUntilTheNewOneIsWritten() throws IOException {
+        type(open("one"), "/k", "mine");
+        Path obstacle = Files.createFile(home.resolve("one/connections"));
+
+        assertThat(openAt("a:1").draftKeys()).containsExactly(TreePath.of("/k"));
+        assertThat(draftFiles(home.resolve("one"))).isOne();
+
+        Files.delete(obstacle);
+        kit.clock().advance(Duration.ofMinutes(1));
+        assertThat(draftFiles(home.resolve("one"))).isZero();
+        assertThat(draftFiles(obstacle)).isOne();
+    }
+
+    @Test
+    void secondDraftOfAKeyIsOfferedInsteadOfLost() {
+        type(openAt("a:1"), "/k", "first");
+        type(openAt("b:1"), "/k", "second");
+        openAt("a:1,b:1");
+
+        EditorViewModel editor = openAt("a:1,b:1");
+
+        assertThat(Stream.concat(unclaimed.stream(), editor.draftsProperty().get().values().stream()))
+                .extracting(draft -> draft.text().text())
+                .containsExactlyInAnyOrder("first", "second");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "format-1/drafts, 8",
+        "format-1/all-fields/drafts, 1",
+        "format-2/drafts, 9",
+        "format-3/drafts, 1",
+        "release-1.6.0/drafts, 2"
+    })
+    void recordedDraftsGetTheirConnectionWithoutLoss(String recording, int count) throws Exception {
+        RecordedFiles.copy(recording, home.resolve("one"));
+        Map<TreePath, Draft> recorded = openAt("a:1").draftsProperty().get();
+
+        assertThat(openAt("b:1").draftKeys()).isEmpty();
+
+        assertThat(unclaimed)
+                .hasSize(count)
+                .allSatisfy(draft ->
+                        assertThat(draft).isEqualTo(recorded.get(draft.key()).with(Origin.at("a:1"))));
+        assertThat(openAt("a:1").draftKeys()).isEqualTo(recorded.keySet());
+    }
+
+    /** Simulates a restart of the app, with a remote cluster as its only connection. */
+    private EditorViewModel openAt(String addresses) {
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+        Ownership only = new Ownership(Origin.at(addresses), List.of(), List.of(), List.of());
+        new Drafts(home, background).join("one", "one", only, editor, listener);
+        return editor;
+    }
+
     private EditState elsewhere() {
         return new EditState.Viewing(keys.node("/k").orElseThrow(), EditState.ViewNote.DRAFT_ELSEWHERE);
     }
 
     private EditorViewModel join(Drafts drafts) {
         EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
-        drafts.join("one", "one", editor, listener);
+        drafts.join("one", "one", Ownership.LOCAL, editor, listener);
         return editor;
     }
 
@@ -287,7 +356,7 @@ class DraftStoreTest {
     /** Simulates a restart of the app. */
     private EditorViewModel open(String clusterId) {
         EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
-        new Drafts(home, background).join(clusterId, clusterId, editor, listener);
+        new Drafts(home, background).join(clusterId, clusterId, Ownership.LOCAL, editor, listener);
         return editor;
     }
 }

@@ -155,6 +155,20 @@ class SettingsFileTest {
         assertThat(file.load().settings()).isEqualTo(settings);
     }
 
+    @ParameterizedTest
+    @CsvSource({"release-1.6.0/format-4, 4", "release-1.6.0, 5"})
+    void loadsRecordedFormats4And5WithoutLosingFields(String recording, int version) throws Exception {
+        RecordedFiles.copy(recording, folder);
+        Path json = folder.resolve("settings.json");
+        JsonObject recorded = JsonObject.parse(Files.readString(json));
+        SettingsFile file = new SettingsFile(folder);
+
+        file.save(file.load().settings());
+
+        assertThat(recorded.number("version")).isEqualTo(version);
+        assertThat(JsonObject.parse(Files.readString(json)).fields()).containsAllEntriesOf(recorded.fields());
+    }
+
     @Test
     void readsBookmarkedAndWatchedKeysOfFormat2(@TempDir Path recorded) throws Exception {
         RecordedFiles.copy("format-2", recorded);

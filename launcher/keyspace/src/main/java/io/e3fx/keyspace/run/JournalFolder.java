@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -45,10 +46,11 @@ public final class JournalFolder {
             }
 
             @Override
-            public List<LogFile> claimUnfinished() {
+            public List<LogFile> claimUnfinished(Predicate<String> isForOtherTab) {
                 List<LogFile> files = new ArrayList<>();
                 for (String name : names(UNFINISHED)) {
-                    if (name.startsWith(prefix(clusterId.get())) && claimed.add(name)) {
+                    boolean isWanted = name.startsWith(prefix(clusterId.get())) && !startedAt(name, isForOtherTab);
+                    if (isWanted && claimed.add(name)) {
                         files.add(new StoredFile(name, UNFINISHED));
                     }
                 }
@@ -60,6 +62,17 @@ public final class JournalFolder {
                 return addresses;
             }
         };
+    }
+
+    /** Reads the header without claiming the file, which would hide it from its own tab. */
+    private boolean startedAt(String name, Predicate<String> addresses) {
+        try {
+            return addresses.test(
+                    RunLog.readHeader(new StoredFile(name, UNFINISHED)).addresses());
+        } catch (IOException _) {
+            // The tab that claims the file reports the error.
+            return false;
+        }
     }
 
     /** Deletes the logs of finished runs that a killed app has left. Blocks. */

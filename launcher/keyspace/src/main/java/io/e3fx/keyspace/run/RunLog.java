@@ -79,15 +79,8 @@ public final class RunLog {
 
     /** Reads the log of an unfinished run. It must be {@linkplain Settlement settled} before it is believed. */
     public static RunLog recover(LogFile file) throws IOException {
-        int start = LogFormat.FIRST_LINE.length();
-        if (file.size() < start || !Bytes.of(file.read(0, start)).text().equals(LogFormat.FIRST_LINE)) {
-            throw new IOException("the file is corrupt, or a newer release has written it");
-        }
-        Optional<LogParser.Frame> frame = LogParser.read(file, start);
-        if (!(frame.map(LogParser.Frame::record).orElse(null) instanceof LogRecord.Header header)) {
-            throw LogParser.corrupt(start);
-        }
-        RunLog log = new RunLog(file, header);
+        RunLog log = new RunLog(file, readHeader(file));
+        Optional<LogParser.Frame> frame = LogParser.read(file, LogFormat.FIRST_LINE.length());
         while (frame.isPresent()) {
             log.apply(frame.get().record(), log.writtenBytes);
             log.writtenBytes = frame.get().end();
@@ -100,6 +93,18 @@ public final class RunLog {
         log.needsProof = true;
         log.publish();
         return log;
+    }
+
+    static LogRecord.Header readHeader(LogFile file) throws IOException {
+        int start = LogFormat.FIRST_LINE.length();
+        if (file.size() < start || !Bytes.of(file.read(0, start)).text().equals(LogFormat.FIRST_LINE)) {
+            throw new IOException("the file is corrupt, or a newer release has written it");
+        }
+        Optional<LogParser.Frame> frame = LogParser.read(file, start);
+        if (!(frame.map(LogParser.Frame::record).orElse(null) instanceof LogRecord.Header header)) {
+            throw LogParser.corrupt(start);
+        }
+        return header;
     }
 
     /** Sets the listener that receives each new summary, on the thread that changed the log. */

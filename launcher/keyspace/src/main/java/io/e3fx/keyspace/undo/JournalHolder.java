@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Holds the journal of a session and notifies a listener of updates. Thread-safe. */
@@ -68,10 +69,11 @@ public final class JournalHolder {
     /**
      * Adds the runs that an earlier tab or process has left unfinished. They still have to be settled. Blocks.
      *
+     * @param isForOtherTab see {@link LogStore#claimUnfinished}
      * @param unreadable receives each file that cannot be used; it is left in place
      */
-    public void recover(BiConsumer<Path, IOException> unreadable) {
-        for (LogFile file : store.claimUnfinished()) {
+    public void recover(Predicate<String> isForOtherTab, BiConsumer<Path, IOException> unreadable) {
+        for (LogFile file : store.claimUnfinished(isForOtherTab)) {
             try {
                 RunLog log = RunLog.recover(file);
                 long number = nextNumber();

@@ -346,7 +346,7 @@ class LoggedRunTest {
 
     private void restart(String addresses) {
         journal = new JournalHolder(JournalLimits.defaults(), store(addresses), () -> {});
-        journal.recover((_, failure) -> unreadable.add(failure.getMessage()));
+        journal.recover(_ -> false, (_, failure) -> unreadable.add(failure.getMessage()));
     }
 
     private LogStore store(String addresses) {

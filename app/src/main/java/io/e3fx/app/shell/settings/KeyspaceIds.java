@@ -1,0 +1,54 @@
+package io.e3fx.app.shell.settings;
+
+import io.e3fx.app.session.connection.Origin;
+import io.e3fx.app.session.connection.Ownership;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The IDs under which the settings store a remote keyspace's open keys, marks and browsing state. Each consists of the
+ * cluster ID and the addresses. Releases up to 1.6 used only the cluster ID.
+ */
+final class KeyspaceIds {
+
+    private static final String AT = " at ";
+
+    private KeyspaceIds() {}
+
+    /** Returns the ID under which a tab stores its state. Connections that share an address share it. */
+    static String own(String clusterId, Ownership tab, List<String> stored) {
+        return places(clusterId, stored).stream()
+                .filter(tab.own()::sharesAddress)
+                .findFirst()
+                .map(place -> id(clusterId, place))
+                .orElseGet(() -> id(clusterId, tab.own()));
+    }
+
+    /** Returns the ID with whose state a tab starts: its own, that of the cluster's former address, or the bare one. */
+    static String source(String clusterId, Ownership tab, List<String> stored) {
+        String own = own(clusterId, tab, stored);
+        if (stored.contains(own)) {
+            return own;
+        }
+        Optional<Origin> former = places(clusterId, stored).stream()
+                .filter(place -> !tab.isUsedElsewhere(place))
+                .findFirst();
+        return former.map(place -> id(clusterId, place)).orElse(clusterId);
+    }
+
+    static boolean hasAddresses(String id) {
+        return id.contains(AT);
+    }
+
+    private static List<Origin> places(String clusterId, List<String> stored) {
+        String prefix = clusterId + AT;
+        return stored.stream()
+                .filter(id -> id.startsWith(prefix))
+                .map(id -> Origin.at(id.substring(prefix.length())))
+                .toList();
+    }
+
+    private static String id(String clusterId, Origin place) {
+        return clusterId + AT + place.addressList();
+    }
+}

@@ -2,7 +2,6 @@ package io.e3fx.app;
 
 import static io.e3fx.app.ProcessDriver.START;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.settings.Settings;
@@ -95,13 +94,16 @@ class EverydayLocalTasksIT {
 
     @Test
     void letsAColleagueConnectOnlyWithThePassword() throws Exception {
-        assumeThat(ListenAddress.ALL.networkAddresses()).as("a network address").isNotEmpty();
+        boolean isOnline = !ListenAddress.ALL.networkAddresses().isEmpty();
         var _ = ExternalProgram.CURL.path();
         createCluster();
         enableAuthWithoutStoringThePassword();
 
         toggleSharing();
-        driver.await("the address is announced", () -> driver.showsToast("default accepts other computers at http://"));
+        driver.await(
+                "the address is announced",
+                () -> driver.showsToast(
+                        isOnline ? "default accepts other computers at http://" : "no network address"));
         driver.choose(AppCommand.SHARED_ADDRESS);
         driver.click("#share-password");
         String password = FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString());
@@ -121,7 +123,10 @@ class EverydayLocalTasksIT {
         requiresPassword(url, password);
 
         toggleSharing();
-        assertThat(curl(url + "/version")).startsWith("curl: (7)");
+        assertThat(new ClusterHome(folder).cluster("default").listenAddress()).isEmpty();
+        if (isOnline) {
+            assertThat(curl(url + "/version")).startsWith("curl: (7)");
+        }
     }
 
     private static void requiresPassword(String url, String password) {
@@ -140,7 +145,9 @@ class EverydayLocalTasksIT {
     }
 
     private static String curl(String url, String... options) {
-        List<String> arguments = new ArrayList<>(List.of("--globoff", "--noproxy", "*", url));
+        // Without a network, the app shows only the address for containers.
+        String target = url.replace("host.docker.internal", "127.0.0.1");
+        List<String> arguments = new ArrayList<>(List.of("--globoff", "--noproxy", "*", target));
         arguments.addAll(List.of(options));
         return ProcessDriver.curl(arguments.toArray(String[]::new));
     }

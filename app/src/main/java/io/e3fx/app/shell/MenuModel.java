@@ -175,6 +175,7 @@ final class MenuModel {
         return menu(
                 "view",
                 items(AppCommand.REFRESH, AppCommand.OTHER_API),
+                items(AppCommand.SHARED_ADDRESS),
                 List.of(
                         item(AppCommand.WRAP),
                         menu("columns", items(AppCommand.FIT_COLUMNS, AppCommand.RESET_COLUMNS))),
@@ -223,7 +224,7 @@ final class MenuModel {
                         AppCommand.STOP_LOCAL,
                         AppCommand.RESET_LOCAL,
                         AppCommand.KEEP_RUNNING),
-                items(AppCommand.COPY_ENDPOINTS, AppCommand.TERMINAL, AppCommand.SHARED_ADDRESS),
+                items(AppCommand.COPY_ENDPOINTS, AppCommand.TERMINAL),
                 items(Place.CLUSTER),
                 items(
                         AppCommand.RECONNECT,

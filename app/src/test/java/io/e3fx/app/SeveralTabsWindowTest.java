@@ -2,16 +2,21 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.local.ClusterControl;
+import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.TestCluster;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javafx.scene.AccessibleAttribute;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.Tab;
@@ -28,6 +33,16 @@ class SeveralTabsWindowTest extends EditorWindow {
 
     private final TestCluster sandbox = kit.cluster();
     private final AtomicBoolean hasLeaked = new AtomicBoolean();
+    private boolean isLocalRunning;
+
+    @Override
+    ClusterControl localCluster(Path folder, ClusterTexts texts) {
+        KitClusterControl control = new KitClusterControl(folder, kit.cluster(), kit.clock());
+        if (isLocalRunning) {
+            control.execute(new ClusterCommand.Start(List.of("m1")));
+        }
+        return control;
+    }
 
     @BeforeEach
     void saveConnections() throws Throwable {
@@ -83,7 +98,28 @@ class SeveralTabsWindowTest extends EditorWindow {
 
         driver.expect("both tabs", () -> titles().equals(List.of("Home", "orders", "sandbox")));
         driver.type("2");
-        driver.expect("the typed text", () -> driver.shows("12"));
+        driver.expect(
+                "the typed text",
+                () -> driver.workspace()
+                        .lookup("#value")
+                        .queryAccessibleAttribute(AccessibleAttribute.TEXT)
+                        .equals("12"));
+    }
+
+    @Test
+    void runningLocalClusterIsSelectedOnlyIfItWasUsedLast() throws Throwable {
+        openSaved("sandbox");
+        Files.writeString(
+                Files.createDirectories(home.resolve("clusters/default")).resolve("cluster.json"), "{}");
+        restart(() -> isLocalRunning = true);
+        driver.expect("the remote tab", () -> titles().size() == 3 && driver.isInTree("/sandbox"));
+
+        select(titles().indexOf("sandbox") == 1 ? 2 : 1);
+        restart(() -> {});
+
+        driver.expect(
+                "the local tab",
+                () -> driver.workspace().cluster().localCluster().isPresent());
     }
 
     @Test
@@ -161,6 +197,9 @@ class SeveralTabsWindowTest extends EditorWindow {
         driver.choose(AppCommand.ALLOW_CHANGES);
         driver.switchTo(ApiVersion.V2);
         driver.choose(AppCommand.ALLOW_CHANGES);
+        driver.robot().interact(() -> wiring.window().window().setWidth(680));
+        driver.settle();
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#changes-allowed");
         driver.click("#forbid-writing");
 

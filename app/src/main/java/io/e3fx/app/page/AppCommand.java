@@ -161,7 +161,6 @@ public record AppCommand(
             new AppCommand("production", Icon.WARNING, Place.PAGE, Needs.of(LIVE)).asToggle();
     public static final AppCommand ALLOW_CHANGES =
             new AppCommand("allowChanges", Icon.EDIT, Place.CLUSTER, Needs.of(LIVE));
-    public static final AppCommand MAKE_READ_ONLY = new AppCommand("makeReadOnly", Place.CLUSTER, Needs.NO_DIALOG);
     public static final AppCommand PROTECT_KEYS = new AppCommand("protectKeys", Place.CLUSTER, Needs.NO_DIALOG);
     public static final AppCommand RESET_LOCAL =
             new AppCommand("resetLocal", Icon.DELETE, Place.WINDOW, Needs.NO_DIALOG);

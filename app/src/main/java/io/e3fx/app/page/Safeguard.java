@@ -71,15 +71,13 @@ public final class Safeguard {
     }
 
     /**
-     * Registers the commands that lift and restore a protection. The badges from {@code chips()} offer the
+     * Registers the {@code ALLOW_CHANGES} and {@code PROTECT_KEYS} commands. The badges from {@code chips()} offer the
      * same actions.
      */
     public void register(CommandTable commands) {
         commands.on(AppCommand.ALLOW_CHANGES, this::allow)
-                .on(AppCommand.MAKE_READ_ONLY, () -> lock.run())
                 .on(AppCommand.PROTECT_KEYS, cluster.kubernetesGuard()::reinstate);
         commands.offerWhen(AppCommand.ALLOW_CHANGES, isReadOnly.or(isGuardIn(KubernetesGuard.State.GUARDING)));
-        commands.offerWhen(AppCommand.MAKE_READ_ONLY, isUnlocked);
         commands.offerWhen(AppCommand.PROTECT_KEYS, isGuardIn(KubernetesGuard.State.LIFTED));
     }
 
@@ -295,7 +293,7 @@ public final class Safeguard {
         Node unverified = chip("unchecked", Icon.WARNING, "unchecked.title", "unchecked.sentence");
         Nodes.show(unverified, cluster.session().access().isUnverified());
         Button allow = action("allow-writing", Icon.EDIT, AppCommand.ALLOW_CHANGES.textKey(), this::allow);
-        Button forbid = action("forbid-writing", Icon.BOOK, AppCommand.MAKE_READ_ONLY.textKey(), () -> lock.run());
+        Button forbid = action("forbid-writing", Icon.BOOK, "readOnly.lock", () -> lock.run());
         Button lift = action("lift-guard", Icon.EDIT, "readOnly.lift", this::allow);
         Button protect = action(
                 "reinstate-guard", Icon.CHECK, AppCommand.PROTECT_KEYS.textKey(), cluster.kubernetesGuard()::reinstate);

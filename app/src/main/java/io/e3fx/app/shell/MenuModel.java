@@ -226,12 +226,7 @@ final class MenuModel {
                         AppCommand.KEEP_RUNNING),
                 items(AppCommand.COPY_ENDPOINTS, AppCommand.TERMINAL),
                 items(Place.CLUSTER),
-                items(
-                        AppCommand.RECONNECT,
-                        AppCommand.ALLOW_CHANGES,
-                        AppCommand.MAKE_READ_ONLY,
-                        AppCommand.PROTECT_KEYS,
-                        AppCommand.PRODUCTION));
+                items(AppCommand.RECONNECT, AppCommand.ALLOW_CHANGES, AppCommand.PROTECT_KEYS, AppCommand.PRODUCTION));
     }
 
     private Menu keyMenu() {

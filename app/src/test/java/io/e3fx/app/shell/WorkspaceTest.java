@@ -139,7 +139,7 @@ class WorkspaceTest {
         // These commands exist only for snapshots; see SnapshotWindowTest.
         needed.removeAll(Set.of(AppCommand.RESTORE_KEYS, AppCommand.LOCAL_COPY));
         // These commands exist only for read-only connections or for clusters that hold Kubernetes data.
-        needed.removeAll(Set.of(AppCommand.ALLOW_CHANGES, AppCommand.MAKE_READ_ONLY, AppCommand.PROTECT_KEYS));
+        needed.removeAll(Set.of(AppCommand.ALLOW_CHANGES, AppCommand.PROTECT_KEYS));
         // These commands exist only for local clusters.
         needed.removeAll(Set.of(LogsTool.OPEN, ExperimentsTool.OPEN, ExperimentsTool.CANCEL));
         needed.remove(AppCommand.SHARED_ADDRESS);

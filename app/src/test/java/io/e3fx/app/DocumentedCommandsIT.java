@@ -136,7 +136,7 @@ class DocumentedCommandsIT {
 
         page.runInPalette("start etcd3", leader, "Start");
         page.see("3 of 3 up");
-        page.choose("Cluster > Timeline");
+        page.choose("Go > Timeline");
         driver.await("the election", () -> driver.showsPartly("elected leader"));
         page.choose("Cluster > Stop local cluster");
         driver.await("the stop", () -> driver.showsPartly("local cluster is stopped"));

@@ -30,7 +30,7 @@ public record ClientsTool(Page page, MembersViewModel members) implements Tool {
     private static final String ID = "clients";
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
-    public static final AppCommand OPEN = new AppCommand(ID, Icon.USERS, AppCommand.Place.CLUSTER, Needs.NO_DIALOG);
+    public static final AppCommand OPEN = new AppCommand(ID, Icon.USERS, AppCommand.Place.RAIL, Needs.NO_DIALOG);
 
     public static <M> Feature<M> feature(Function<M, MembersViewModel> members) {
         return Feature.live((page, of) -> new ClientsTool(page, members.apply(of)), OPEN);

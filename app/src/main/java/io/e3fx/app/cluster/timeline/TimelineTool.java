@@ -16,7 +16,7 @@ public final class TimelineTool implements Tool {
 
     static final String ID = "timeline";
 
-    public static final AppCommand OPEN = new AppCommand(ID, Icon.HISTORY, AppCommand.Place.CLUSTER, Needs.NO_DIALOG);
+    public static final AppCommand OPEN = new AppCommand(ID, Icon.HISTORY, AppCommand.Place.RAIL, Needs.NO_DIALOG);
 
     private final Page page;
     private final TimelineViewModel model;

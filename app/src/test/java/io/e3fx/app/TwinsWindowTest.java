@@ -8,6 +8,7 @@ import io.e3fx.app.session.RecordedFiles;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.json.JsonObject;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import java.io.IOException;
@@ -64,10 +65,7 @@ class TwinsWindowTest extends EditorWindow {
 
     @Test
     void olderDraftsWaitUntilTheUserAssignsThem() throws Throwable {
-        restart(() -> {
-            copySettings();
-            RecordedFiles.copy("release-1.6.0/drafts", home.resolve("drafts").resolve(id));
-        });
+        restart(this::copySettingsAndDrafts);
         for (String tab : List.of("shop-live", "shop-staging")) {
             select(tab);
             assertThat(drafts()).isEmpty();
@@ -112,6 +110,32 @@ class TwinsWindowTest extends EditorWindow {
         select("shop-staging");
         driver.click("#interrupted-undo");
         assertThat(get("/jobs/a")).isEqualTo("1");
+    }
+
+    @Test
+    void olderDraftsStayInDoubtAfterTheTwinIsDeleted() throws Throwable {
+        restart(this::copySettingsAndDrafts);
+        select("shop-staging");
+        Path file = home.resolve("settings.json");
+
+        restart(() -> Files.writeString(
+                file,
+                JsonObject.parse(Files.readString(file))
+                        .with(
+                                "connections",
+                                List.of(JsonObject.EMPTY
+                                        .with("name", "shop-live")
+                                        .with("addresses", live.url())))
+                        .toString()));
+
+        select("shop-live");
+        assertThat(drafts()).isEmpty();
+        assertThat(driver.isUsable("#unclaimed-review")).isTrue();
+    }
+
+    private void copySettingsAndDrafts() throws Exception {
+        copySettings();
+        RecordedFiles.copy("release-1.6.0/drafts", home.resolve("drafts").resolve(id));
     }
 
     private void copySettings() throws Exception {

@@ -9,8 +9,9 @@ import java.util.stream.Stream;
  *
  * @param own the tab's connection, which the lists may contain too
  * @param open the connections that have a tab, or are still being reopened
+ * @param earlier other addresses that the app remembers, also those of deleted connections
  */
-public record Ownership(Origin own, List<Origin> saved, List<Origin> open, List<Origin> recent) {
+public record Ownership(Origin own, List<Origin> saved, List<Origin> open, List<Origin> earlier) {
 
     /** A local cluster owns everything under its storage ID. */
     public static final Ownership LOCAL = new Ownership(Origin.NONE, List.of(), List.of(), List.of());
@@ -25,7 +26,7 @@ public record Ownership(Origin own, List<Origin> saved, List<Origin> open, List<
     public Owner ofDraft(Origin typedIn) {
         if (typedIn.equals(Origin.NONE)) {
             boolean isOnlyConnection =
-                    others().findAny().isEmpty() && recent.stream().allMatch(own::sharesAddress);
+                    others().findAny().isEmpty() && earlier.stream().allMatch(own::sharesAddress);
             return isOnlyConnection ? Owner.THIS_CONNECTION : Owner.UNKNOWN;
         }
         List<Origin> rivals =

@@ -40,11 +40,16 @@ final class KeyspaceIds {
         return id.contains(AT);
     }
 
+    /** Requires an ID that {@link #hasAddresses}. */
+    static Origin place(String id) {
+        return Origin.at(id.substring(id.indexOf(AT) + AT.length()));
+    }
+
     private static List<Origin> places(String clusterId, List<String> stored) {
         String prefix = clusterId + AT;
         return stored.stream()
                 .filter(id -> id.startsWith(prefix))
-                .map(id -> Origin.at(id.substring(prefix.length())))
+                .map(KeyspaceIds::place)
                 .toList();
     }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
@@ -151,11 +152,13 @@ public final class SettingsStore {
             return Ownership.LOCAL;
         }
         KnownClusters known = clusters.get();
+        Stream<Origin> visited =
+                known.keyspaceIds().stream().filter(KeyspaceIds::hasAddresses).map(KeyspaceIds::place);
         return new Ownership(
                 new Origin(name, access.storageKeys()),
                 known.connections().stream().map(SettingsStore::origin).toList(),
                 known.openConnections().stream().map(SettingsStore::origin).toList(),
-                known.recent().stream().map(Origin::at).toList());
+                Stream.concat(known.recent().stream().map(Origin::at), visited).toList());
     }
 
     /** Calls back when the saved connections or their tabs change. */

@@ -101,10 +101,11 @@ class TwinsWindowTest extends EditorWindow {
         driver.click("#dialog-action");
         driver.advance(Duration.ofSeconds(90));
 
-        restart(() -> {});
+        // A clone that has the task's writes passes the check of the history.
+        restart(() -> live.restore(cluster.state()));
 
         select("shop-live");
-        assertThat(driver.texts()).noneMatch(text -> text.contains("started in"));
+        assertThat(driver.isUsable("#interrupted-undo")).isFalse();
         cluster.member("m1").start();
         driver.advance(Duration.ofSeconds(30));
         select("shop-staging");

@@ -11,9 +11,13 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.messages.RangeRequest;
 import io.e3fx.testkit.FreePorts;
+import io.e3fx.testkit.Hold;
+import io.e3fx.testkit.SentRequest;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
@@ -105,9 +109,14 @@ class FirstScreenTest extends KitWindow {
     }
 
     @Test
-    void restoreOfOnlyV2KeysShowsThem() {
+    void restoreOfOnlyV2KeysShowsThemEvenIfV3IsListedLate() {
         writeV2Key();
-        reset(() -> cluster.putV2("/foo", "restored"));
+        List<Hold> ranges = new ArrayList<>();
+        reset(() -> {
+            cluster.putV2("/foo", "restored");
+            ranges.add(cluster.traffic().holdNextResponse(FirstScreenTest::isListing));
+        });
+        ranges.forEach(Hold::release);
 
         driver.expect("the key", () -> driver.isLive(ApiVersion.V2) && driver.shows("restored"));
     }
@@ -135,6 +144,12 @@ class FirstScreenTest extends KitWindow {
         cluster.http("DELETE", "/v2/keys/foo", "");
         driver.advance(POLLS);
         driver.expect("the focus follows the accent", () -> driver.hasFocus("#first-key"));
+    }
+
+    private static boolean isListing(SentRequest request) {
+        return request.message().orElse(null) instanceof RangeRequest range
+                && range.getKeysOnly()
+                && range.getLimit() > 1;
     }
 
     private void requireOfferOfV2() {

@@ -164,6 +164,17 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         return emptyPane;
     }
 
+    /** Whether the top directory is loaded, so that it is known whether the keyspace is empty. */
+    ObservableValue<Boolean> isListedProperty() {
+        return cluster.keys().linesProperty().map(_ -> isListed());
+    }
+
+    private boolean isListed() {
+        TreePath top = cluster.keys().top();
+        return cluster.keys().loader().status(top).isEmpty()
+                && cluster.keys().treeProperty().get().directory(top).isPresent();
+    }
+
     boolean showsEmptyKeyspace() {
         return content.shows(emptyPane);
     }
@@ -197,9 +208,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
     private boolean hasNothingToShow(EditState state) {
         TreePath top = cluster.keys().top();
         boolean isAtTop = state.path().orElse(top).equals(top) && state.typed().isEmpty();
-        if (!isAtTop
-                || cluster.source().isPast()
-                || cluster.keys().loader().status(top).isPresent()) {
+        if (!isAtTop || cluster.source().isPast() || !isListed()) {
             return false;
         }
         return cluster.keys()

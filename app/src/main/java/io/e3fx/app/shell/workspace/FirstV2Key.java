@@ -33,7 +33,8 @@ final class FirstV2Key {
                 commands.run(AppCommand.OTHER_API);
             }
         };
-        page.scope().add(page.counts().subscribe((before, now) -> {
+        // The v2 count can arrive before the listing that shows v3 to be empty.
+        page.scope().add(page.counts().when(center.isListedProperty()).subscribe((before, now) -> {
             // A remote cluster that had v2 keys from the start was opened in v3 on purpose.
             boolean wasEmpty = before.of(ApiVersion.V2).isPresent()
                     ? before.nonEmpty(ApiVersion.V2).isEmpty()

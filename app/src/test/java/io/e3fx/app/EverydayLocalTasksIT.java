@@ -72,7 +72,6 @@ class EverydayLocalTasksIT {
         reset();
         assertThat(driver.get(greeting("default"))).contains("Key not found");
 
-        driver.switchTo(ApiVersion.V2);
         driver.open("overview");
         driver.click("#maintenance-restore");
         driver.enter("#snapshot-path", file);
@@ -87,6 +86,8 @@ class EverydayLocalTasksIT {
         driver.reveal("/greeting");
         driver.await("the value", () -> driver.value().equals("good-morning"));
         driver.choose(AppCommand.COPY_TO_CLUSTER);
+        driver.click("#dialog-action");
+        driver.await("the preview", () -> driver.shows("Copy to default (local) v2"));
         confirm();
         driver.awaitCluster(
                 "the key is back", () -> driver.get(greeting("default")).contains("good-morning"));

@@ -90,7 +90,25 @@ class LocalControlsTest extends KitWindow {
                         .lookup("#maintenance-typed")
                         .queryTextInputControl()
                         .getText())
-                .endsWith(".e3fx");
+                .matches(".*etcd-default-local-[-0-9]+\\.e3fx");
+    }
+
+    @Test
+    void suggestsV2ForV2KeysWhileTheLocalClusterShowsV3() {
+        startCluster();
+        driver.advance(Duration.ofSeconds(5));
+        TestCluster source = kit.cluster();
+        source.putV2("/k", "v");
+        open(ConnectionSettings.of(source.endpoints()).with(ApiVersion.V2));
+        driver.reveal("/k");
+
+        driver.choose(AppCommand.COPY_TO_CLUSTER);
+        driver.click("#dialog-action");
+        driver.expect("the preview", () -> driver.shows("Copy to default (local) v2"));
+        driver.click("#dialog-action");
+
+        driver.expect("the copy", () -> driver.isLive(ApiVersion.V2) && driver.isInTree("/k"));
+        assertThat(cluster.entries()).isEmpty();
     }
 
     @Test

@@ -450,7 +450,7 @@ public final class MainWindow implements PagesHost, AutoCloseable {
     @Override
     public void onOtherCluster(Workspace page, Consumer<Workspace> action) {
         List<Workspace> others = tabs.all().stream()
-                .map(ClusterPages::shown)
+                .flatMap(pages -> pages.destinationsFor(page).stream())
                 .filter(other -> !other.equals(page) && !other.isSnapshot() && !other.isCovered())
                 .toList();
         Consumer<Workspace> shown = other -> {

@@ -231,7 +231,10 @@ public final class MaintenanceTool {
 
     /** Returns a command that shows the form, which stays open until it is settled which file may be replaced. */
     private Runnable snapshot(Form form) {
-        String cluster = page.host().title(page.cluster());
+        Optional<KnownCluster> local = page.cluster().localCluster();
+        // The page's title ends with "v3", but a local cluster's file can have both keyspaces.
+        String cluster = local.map(known -> page.text("local.tab", known.name()))
+                .orElseGet(() -> page.host().title(page.cluster()));
         LocalDateTime now = LocalDateTime.ofInstant(page.context().clock().instant(), ZoneId.systemDefault());
         PathField file = new PathField("maintenance-typed", ui.texts());
         SavePrompt prompt = new SavePrompt(
@@ -242,7 +245,6 @@ public final class MaintenanceTool {
                 .focusing(file.textField())
                 .require(file.textField(), () -> file.path().isPresent(), ui.text("SNAPSHOT.wrong"))
                 .onClosed(prompt::close);
-        Optional<KnownCluster> local = page.cluster().localCluster();
         CheckBox withV2 = ui.checkBox("withV2", false);
         if (local.isPresent()) {
             Label omits = Nodes.paragraph(ui.text("SNAPSHOT.omitsLocal"), "dialog-sentence");

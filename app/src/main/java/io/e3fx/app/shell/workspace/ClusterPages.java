@@ -127,6 +127,16 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
                 .toList();
     }
 
+    /**
+     * Returns the pages that may receive the source's keys, with the likeliest first. A new or reset local cluster shows
+     * v3 without the user's choice, so its v2 page is opened and offered for v2 keys.
+     */
+    public List<Workspace> destinationsFor(Workspace source) {
+        boolean changesToV3 = access(source).api() == ApiVersion.V2 && access().api() == ApiVersion.V3;
+        boolean offersV2 = changesToV3 && actions.isLocal() && hasOtherApi() && !shown().isCovered();
+        return offersV2 ? List.of(page(ApiVersion.V2), shown()) : List.of(shown());
+    }
+
     /** Whether the cluster also serves the other API version. */
     public boolean hasOtherApi() {
         return counts.get().serves(access().api().other());
@@ -163,8 +173,7 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
 
     /** Shows the page of this keyspace. */
     public void show(ApiVersion api) {
-        Workspace page = pages.get(api);
-        show(page == null ? open(access().with(api)) : page);
+        show(page(api));
     }
 
     /** Switches to the given keyspace's workspace. The item selected in the navigation rail stays the same. */
@@ -219,6 +228,11 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
         shown().cluster().experiments().ifPresent(ExperimentsViewModel::cancel);
         keyspaces.close();
         pages.values().forEach(Workspace::close);
+    }
+
+    private Workspace page(ApiVersion api) {
+        Workspace page = pages.get(api);
+        return page == null ? open(access().with(api)) : page;
     }
 
     private Workspace open(ConnectionSettings access) {

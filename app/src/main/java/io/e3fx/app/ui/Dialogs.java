@@ -8,6 +8,7 @@ import javafx.scene.control.ButtonType;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Dialog;
+import javafx.scene.control.DialogPane;
 import javafx.scene.control.ListView;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.RadioButton;
@@ -61,6 +62,17 @@ public final class Dialogs {
         dialog.getDialogPane().getButtonTypes().setAll(ButtonType.CLOSE);
         // Disable uniform sizing, which would keep the button from growing when the user zooms in.
         ButtonBar.setButtonUniformSize(dialog.getDialogPane().lookupButton(ButtonType.CLOSE), false);
+        showCentred(dialog);
+    }
+
+    static void showCentred(Dialog<?> dialog) {
+        // JavaFX centres the dialog using its preferred width. A long paragraph inflates that width to the length of
+        // the unwrapped text, so cap it to keep the dialog centred.
+        DialogPane pane = dialog.getDialogPane();
+        pane.applyCss();
+        if (pane.getMaxWidth() > 0 && pane.prefWidth(-1) > pane.getMaxWidth()) {
+            pane.setPrefWidth(pane.getMaxWidth());
+        }
         dialog.show();
     }
 

@@ -149,14 +149,7 @@ public abstract class RequestDialog {
     }
 
     public final void show() {
-        // JavaFX centres the dialog using its preferred width. A long paragraph inflates that width to the length of
-        // the unwrapped text, so cap it to keep the dialog centred.
-        DialogPane pane = dialog.getDialogPane();
-        pane.applyCss();
-        if (pane.getMaxWidth() > 0 && pane.prefWidth(-1) > pane.getMaxWidth()) {
-            pane.setPrefWidth(pane.getMaxWidth());
-        }
-        dialog.show();
+        Dialogs.showCentred(dialog);
         focus(firstFocus());
     }
 

@@ -37,6 +37,11 @@ class RequestDialogTest {
             try {
                 dialog.show();
                 assertThat(centre(dialog.content().getScene().getWindow())).isCloseTo(centre(owner), within(20.0));
+                dialog.close();
+
+                var notice = RequestDialog.message("A long paragraph. ".repeat(20));
+                Dialogs.show(owner, Icon.INFO, "Title", notice);
+                assertThat(centre(notice.getScene().getWindow())).isCloseTo(centre(owner), within(20.0));
             } finally {
                 dialog.close();
                 owner.hide();

@@ -58,11 +58,15 @@ abstract class KitWindow {
                     FxExtension.mailbox(kit.clock()),
                     keychain.passwords(),
                     this::localCluster);
+            beforeShowing(stage);
             wiring.window().show();
         });
         driver = new KitDriver(robot, wiring, kit.clock());
         driver.settle();
     }
+
+    /** Called on the FX thread at each start of the app. */
+    void beforeShowing(Stage stage) {}
 
     /**
      * Creates the control of a local cluster. A test that starts the cluster must override this method, because the

@@ -38,7 +38,8 @@ public record SentRequest(
 
     /** The user and password in a v3 login, or in the header of HTTP's basic authentication. */
     public Optional<Credentials> login() {
-        if (message.orElse(null) instanceof AuthenticateRequest login) {
+        if (message.orElse(null) instanceof AuthenticateRequest login
+                && !login.getName().isEmpty()) {
             return Optional.of(new Credentials(login.getName(), login.getPassword()));
         }
         String header = headers.getOrDefault("Authorization", "");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.ui.FxExtension;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,13 +14,13 @@ import javafx.scene.Node;
 import javafx.scene.control.TextField;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.util.WaitForAsyncUtils;
 
@@ -28,8 +29,13 @@ import org.testfx.util.WaitForAsyncUtils;
 @Tag("extended")
 class BrowserIT {
 
-    @TempDir
-    Path home;
+    private Path home;
+
+    /** Not deleted, because the app may still write its settings. Quitting it would end JavaFX for all other tests. */
+    @BeforeEach
+    void createHome() throws IOException {
+        home = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "browser-home");
+    }
 
     @Test
     void startsWithWarningWhenSettingsAreTruncated(FxRobot robot) throws Exception {

@@ -139,8 +139,8 @@ final class ConnectionOracle {
     }
 
     /** Records a sign-in as another user, whose tab has the protection of the tab that asked. */
-    void signIn(Tab asking, Tab shown) {
-        awaited.add(tab -> site(tab.title).equals(site(asking)));
+    void signIn(Tab asking, ModelSite site, Tab shown) {
+        awaited.add(tab -> site(tab.title).equals(site));
         if (!beliefs.containsKey(shown)) {
             belief(shown).origin = belief(asking).origin;
             belief(shown).isReadOnly = belief(asking).isReadOnly;

@@ -189,12 +189,14 @@ final class ModelUser {
         String user = offered.isEmpty() || oneIn(2) ? pick(ModelSite.USERS) : offered;
         log("  sign in to " + title(asking));
         dialog.enter("#accounts-name", user);
-        typePassword(dialog, "#accounts-password", user, oracle.site(asking));
+        // A pending edit may move the tab to another cluster when the dialog closes.
+        ModelSite site = oracle.site(asking);
+        typePassword(dialog, "#accounts-password", user, site);
         dialog.click("#dialog-action");
         if (dialog.isShowing()) {
             cancel(dialog);
         } else if (!asking.equals(main().selected())) {
-            oracle.signIn(asking, main().selected());
+            oracle.signIn(asking, site, main().selected());
         }
     }
 

@@ -17,6 +17,7 @@ import io.e3fx.app.shell.settings.OpenCluster;
 import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.SavePrompt;
+import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.SaveTarget;
@@ -49,6 +50,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     private final ConnectionOpener opener;
     private final KeychainUpdates keychain;
     private final MemberOffer memberOffer;
+    private final Subscriptions memberSearches = new Subscriptions();
 
     /**
      * Creates the commands for one window.
@@ -75,6 +77,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         this.memberOffer = new MemberOffer(
                 host,
                 context,
+                memberSearches,
                 settingsStore.connectionsProperty(),
                 extended -> dialog(extended).showAtAddresses(extended));
         this.tunnels = new Tunnels(
@@ -92,6 +95,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     /** Stops all attempts and tunnels. */
     void close() {
         opener.cancelAll();
+        memberSearches.close();
         tunnels.close();
     }
 

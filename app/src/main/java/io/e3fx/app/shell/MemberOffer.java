@@ -7,6 +7,7 @@ import io.e3fx.app.page.PageHost;
 import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.check.OtherMembers;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import java.util.List;
@@ -18,15 +19,20 @@ import javafx.beans.value.ObservableValue;
  * Offers the other members for a connection that was saved with one address. Saving does not wait for it. Confined to
  * the FX thread.
  *
+ * @param searches closed when the app quits, which would otherwise wait for a cluster that does not respond
  * @param edit shows the connection with the added addresses, for the user to save
  */
 record MemberOffer(
-        PageHost host, PageContext context, ObservableValue<List<Connection>> saved, Consumer<Connection> edit) {
+        PageHost host,
+        PageContext context,
+        Subscriptions searches,
+        ObservableValue<List<Connection>> saved,
+        Consumer<Connection> edit) {
 
     void afterConnecting(Connection connection, ConnectionSettings access) {
         if (access.endpoints().size() == 1) {
-            var _ = context.background()
-                    .runInterruptibly(() -> OtherMembers.find(access), others -> show(connection, others));
+            searches.add(context.background()
+                    .runInterruptibly(() -> OtherMembers.find(access), others -> show(connection, others)));
         }
     }
 
@@ -34,7 +40,7 @@ record MemberOffer(
     void afterSaving(Connection connection) {
         ConnectForm form = connection.form();
         if (form.storageKeys().size() == 1 && !form.hasTunnel() && !form.lacksPassword()) {
-            var _ = context.background().runInterruptibly(() -> find(form), others -> show(connection, others));
+            searches.add(context.background().runInterruptibly(() -> find(form), others -> show(connection, others)));
         }
     }
 

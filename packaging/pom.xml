@@ -318,8 +318,8 @@
                     <argument>--description</argument><argument>Desktop app and local clusters for etcd</argument>
                     <argument>--runtime-image</argument><argument>${project.build.directory}/runtime</argument>
                     <argument>--input</argument><argument>${project.build.directory}/image-input</argument>
-                    <!-- Not on the app's class path, because a node runs as a separate process. -->
-                    <argument>--app-content</argument><argument>${project.build.directory}/image-content/node</argument>
+                    <!-- Not on the app's class path, because a node runs as a separate process. Relative, because jpackage splits this path at spaces. -->
+                    <argument>--app-content</argument><argument>target/image-content/node</argument>
                     <argument>--main-jar</argument><argument>app-${project.version}.jar</argument>
                     <argument>--main-class</argument><argument>io.e3fx.app.Main</argument>
                     <argument>@${image.system}/jpackage.options</argument>

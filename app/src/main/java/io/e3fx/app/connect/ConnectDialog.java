@@ -12,6 +12,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.icons.Icon;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Menu;
+import javafx.scene.control.MenuItem;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
@@ -93,6 +95,7 @@ public final class ConnectDialog extends RequestDialog {
         for (Connection connection : connections) {
             saved.getItems().add(Nodes.menuItem(connection.name(), () -> fill(connection.withoutPasswords())));
         }
+        saved.getItems().sort(Comparator.comparing(MenuItem::getText, String.CASE_INSENSITIVE_ORDER));
         if (!connections.isEmpty()) {
             fields.offer(saved);
         }

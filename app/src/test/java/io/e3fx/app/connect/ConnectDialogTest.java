@@ -32,6 +32,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -332,6 +333,19 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
                                 "",
                                 Set.of(WriteCaution.PRODUCTION),
                                 '/')));
+    }
+
+    @Test
+    void savedConnectionsAreOfferedByName(FxRobot robot) {
+        robot.interact(() -> {
+            Connection any = Connection.of(ConnectForm.of("http://kept:1"));
+            dialog.offer(List.of(any.named("web"), any.named("Orders"), any.named("billing")));
+            dialog.show(Connection.of(ConnectForm.of("")));
+            MenuButton choice = robot.lookup("#connect-fill").queryAs(MenuButton.class);
+            assertThat(((Menu) choice.getItems().getFirst()).getItems())
+                    .extracting(MenuItem::getText)
+                    .containsExactly("billing", "Orders", "web");
+        });
     }
 
     @Test

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +86,20 @@ class SaveConnectionWindowTest extends KitWindow {
 
         assertThat(driver.count("#check-AUTH.step-done")).isOne();
         assertThat(driver.isUsable("#check-addMembers")).isFalse();
+    }
+
+    @Test
+    void quittingDoesNotWaitForTheSearchForOtherMembers() {
+        Hold responses = cluster.traffic().holdResponses();
+        enter("orders", cluster.url());
+        driver.click("#connection-save");
+        driver.expect("the search", responses::isHolding);
+
+        // The clock stands still, so no timeout can end the search.
+        CompletableFuture<Boolean> closed = new CompletableFuture<>();
+        driver.robot().interact(() -> wiring.close(() -> closed.complete(true)));
+
+        assertThat(closed).succeedsWithin(Driver.DEADLINE);
     }
 
     private void enter(String name, String address) {

@@ -70,6 +70,7 @@ class TwinsWindowTest extends EditorWindow {
             select(tab);
             assertThat(drafts()).isEmpty();
             assertThat(driver.isUsable("#unclaimed-review")).isTrue();
+            assertThat(driver.showsPartly("a cluster with the same ID")).isTrue();
         }
 
         driver.click("#unclaimed-review");

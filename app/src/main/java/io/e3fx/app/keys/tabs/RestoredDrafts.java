@@ -66,7 +66,12 @@ public final class RestoredDrafts implements Drafts.Listener {
         if (drafts.isEmpty()) {
             banner.hide();
         } else if (!drafts.equals(unclaimed)) {
-            banner.display(Banner.Tone.INFO, page.text("unclaimed.banner", drafts.size()), "", review, dismiss);
+            banner.display(
+                    Banner.Tone.INFO,
+                    page.text("unclaimed.banner", drafts.size()),
+                    page.text("unclaimed.reason"),
+                    review,
+                    dismiss);
         }
         unclaimed = drafts;
     }

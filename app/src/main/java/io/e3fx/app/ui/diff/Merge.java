@@ -33,7 +33,7 @@ public record Merge(List<Part> parts, boolean isByField) {
          * @param mine the lines in the draft
          * @param theirs the lines on the server
          * @param field the path of the JSON field; an empty string for ambiguous lines
-         * @param both the elements of both sides, if both have only inserted into a list
+         * @param both the text with the changes of both sides, if they are insertions or do not overlap
          */
         record Conflict(String base, String mine, String theirs, Optional<String> field, Optional<String> both)
                 implements Part {}
@@ -167,6 +167,9 @@ public record Merge(List<Part> parts, boolean isByField) {
         private static Part conflict(String base, String mine, String theirs, boolean isAmbiguous) {
             // Appending to a last line without a line break changes that line too, and Both must not repeat it.
             Optional<String> both = base.isEmpty() ? Optional.empty() : Insertions.ofBoth(base, mine, theirs);
+            if (both.isEmpty() && !base.isEmpty() && !isAmbiguous) {
+                both = AdjacentChanges.ofBoth(base, mine, theirs);
+            }
             return new Part.Conflict(base, mine, theirs, isAmbiguous ? Optional.of("") : Optional.empty(), both);
         }
 

@@ -110,6 +110,29 @@ class ListMergeTest {
         assertThat(merged(base, mine, theirs, Resolution.BOTH)).isEqualTo(lines(expected));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        l:;- a;- b;- c; | l:;- A;- b;- c; | l:;- a;- B;- c; | l:;- A;- B;- c;
+        - a;- b;- c     | - A;- b;- C     | - a;- B;- c     | - A;- B;- C
+        - a;- b;- c;    | - b;- c;        | - a;- B;- c;    | - B;- c;
+        - a;- b;        | - a;- n;- b;    | - a;- B;        | - a;- n;- B;
+        - a;- b         | - a;- B         | - a;- b;- n     | - a;- B;- n
+        - a;- b         | - a             | - A;- b         | - A
+        a: 1;b: 1;      | a: 2;b: 1;      | a: 1;b: 2       | a: 2;b: 2
+        """)
+    void bothAppliesChangesToAdjacentLines(String base, String one, String other, String expected) {
+        for (String end : List.of(";", "\r;")) {
+            String original = base.replace(";", end);
+            String first = one.replace(";", end);
+            String second = other.replace(";", end);
+
+            assertThat(List.of(
+                            merged(original, first, second, Resolution.BOTH),
+                            merged(original, second, first, Resolution.BOTH)))
+                    .containsOnly(lines(expected.replace(";", end)));
+        }
+    }
+
     /** The other side appends a mapping with the same lines. Version 3 conflicts with its version 2. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

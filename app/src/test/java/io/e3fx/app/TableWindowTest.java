@@ -218,6 +218,32 @@ class TableWindowTest extends EditorWindow {
                 () -> driver.workspace().cluster().selection().isEmpty());
     }
 
+    @Test
+    void menuOfTheRootOffersOnlyCopiesThatWork() {
+        put("/k", "1");
+        connect();
+        driver.reveal("/");
+        assertThat(treeMenu())
+                .filteredOn(item -> !item.isDisable())
+                .extracting(MenuItem::getText)
+                .doesNotContain("Copy");
+        assertThat(treeMenu()).extracting(MenuItem::getText).contains("Copy to another cluster\u2026");
+
+        driver.reveal("/k");
+        assertThat(treeMenu()).anyMatch(item -> "Copy".equals(item.getText()) && !item.isDisable());
+    }
+
+    private List<MenuItem> treeMenu() {
+        run(AppCommand.FOCUS_TREE);
+        driver.press(KeyCode.SHIFT, KeyCode.F10);
+        driver.expect("the menu", () -> driver.shows("More"));
+        return FxExtension.onFx(() -> {
+            List<MenuItem> items = menuItems().toList();
+            menu().hide();
+            return items;
+        });
+    }
+
     private void addColumn(String field) {
         driver.click("#directory-columns");
         driver.expect("the fields", () -> menuItems().anyMatch(item -> field.equals(item.getText())));

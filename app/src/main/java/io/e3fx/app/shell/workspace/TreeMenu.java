@@ -66,6 +66,7 @@ final class TreeMenu {
     private final TreeClipboard clipboard;
     private final Texts texts;
     private final Map<Subject, ContextMenu> popups = new EnumMap<>(Subject.class);
+    private final BooleanProperty hasNothingToCopy = new SimpleBooleanProperty();
     private final BooleanProperty hasNothingToPaste = new SimpleBooleanProperty();
     private Runnable copyRows = () -> {};
 
@@ -161,6 +162,7 @@ final class TreeMenu {
         ContextMenu popup = popups.computeIfAbsent(
                 subject(),
                 subject -> new ContextMenu(MenuItems.separated(groups(subject)).toArray(MenuItem[]::new)));
+        hasNothingToCopy.set(cluster.selection().paths().stream().allMatch(TreePath::isRoot));
         hasNothingToPaste.set(clipboard.isEmpty());
         MenuItems.hideRedundantItems(popup.getItems());
         popup.show(list, screenX, screenY);
@@ -251,11 +253,13 @@ final class TreeMenu {
     private List<MenuItem> clipboardItems() {
         MenuItem cut = item("tree.menu.cut", CUT, this::cut);
         cut.disableProperty().bind(commands.enabledProperty(AppCommand.MOVE_TO).not());
+        MenuItem copy = item("tree.menu.copy", COPY, this::copy);
+        copy.disableProperty().bind(hasNothingToCopy);
         MenuItem paste = item("tree.menu.paste", PASTE, this::paste);
         paste.disableProperty()
                 .bind(hasNothingToPaste.or(
                         commands.enabledProperty(AppCommand.NEW_KEY).not()));
-        return List.of(cut, item("tree.menu.copy", COPY, this::copy), paste);
+        return List.of(cut, copy, paste);
     }
 
     private Menu history() {
@@ -271,7 +275,12 @@ final class TreeMenu {
         List<List<MenuItem>> groups = List.of(
                 first,
                 items(AppCommand.Place.MARK),
-                items(AppCommand.MOVE_TO, AppCommand.COPY_TO, AppCommand.COPY_TO_OTHER_API, AppCommand.WRITE),
+                items(
+                        AppCommand.MOVE_TO,
+                        AppCommand.COPY_TO,
+                        AppCommand.COPY_TO_OTHER_API,
+                        AppCommand.COPY_TO_CLUSTER,
+                        AppCommand.WRITE),
                 List.of(copyName, item("tree.menu.refresh", this::refresh)),
                 folding(subject));
         return menu("tree.menu.more", MenuItems.separated(groups));

@@ -55,6 +55,18 @@ class LocalControlsTest extends KitWindow {
         handsOut(other);
     }
 
+    @Test
+    void handingOutTheAddressKeepsThePage() {
+        startCluster();
+        put("/k", "v");
+        driver.open("overview");
+        driver.advance(Duration.ofSeconds(2));
+
+        handsOut(cluster);
+
+        driver.expect("the Overview page", () -> driver.isUsable("#stop-all"));
+    }
+
     private void handsOut(TestCluster shown) {
         String endpoint = shown.endpoints().getFirst().toString();
         driver.choose(AppCommand.COPY_ENDPOINTS);

@@ -66,6 +66,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
             AppCommand.RECONNECT,
             AppCommand.OTHER_API,
             AppCommand.PRODUCTION,
+            AppCommand.COPY_ENDPOINTS,
+            AppCommand.TERMINAL,
+            AppCommand.SHARED_ADDRESS,
             AppCommand.FOCUS_BANNER,
             AppCommand.FOCUS_MEMBERS);
 

@@ -53,6 +53,21 @@ class OutageRemediesWindowTest extends KitWindow {
         driver.expect("the value", () -> driver.value().equals("one"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"access", "leases"})
+    void polledPageLosesItsErrorWhenTheClusterReturns(String page) {
+        connect();
+        cluster.members().getFirst().kill();
+        driver.advance(Duration.ofSeconds(1));
+        driver.open(page);
+        driver.expect("the error", () -> driver.showsPartly("No member is responding"));
+
+        cluster.members().getFirst().start();
+        driver.advance(Duration.ofSeconds(2));
+
+        driver.expect("the recovery", () -> driver.shows("Live") && !driver.showsPartly("No member is responding"));
+    }
+
     @Test
     void losingOneMemberIsNotReportedAsLosingAll() {
         cluster = kit.cluster(3);

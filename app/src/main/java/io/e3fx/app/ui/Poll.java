@@ -91,6 +91,13 @@ public final class Poll<T> implements AutoCloseable {
         refresh();
     }
 
+    /** Reads now if the last round failed because of an outage, which has ended. */
+    public void recover() {
+        if (active.get() && failure.get().filter(EtcdException::isTransient).isPresent()) {
+            refresh();
+        }
+    }
+
     @Override
     public void close() {
         isClosed = true;

@@ -66,6 +66,7 @@ public final class AccountsTool implements Tool {
         panes.addPage(ID, page.text("page.access"), Icon.USERS, view.get());
         commands.on(OPEN, () -> panes.open(ID));
         panes.onLink(Link.SignIn.class, _ -> showForm(Action.SIGN_IN, AccountSelection.initial(accounts.user())));
+        page.cluster().onRecovery(poll::recover);
         page.scope().add(poll::close);
         List<PaletteAction> creations = Stream.of(Action.ADD_USER, Action.ADD_ROLE)
                 .map(action -> new PaletteAction(page.text("page.access"), page.text("accounts." + action), () -> {

@@ -69,6 +69,7 @@ public final class LeasesTool implements Tool {
             panes.open(ID);
             view.select(lease.id());
         });
+        page.cluster().onRecovery(model.list().poll()::recover);
         page.scope().add(model::close);
     }
 

@@ -10,8 +10,12 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.node.v3.V3Permission;
+import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestCluster;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.input.KeyCode;
@@ -33,6 +37,21 @@ class AuthWindowTest extends KitWindow {
         assertThat(driver.isInTree("/other")).isFalse();
         edit("bye");
         driver.expect("saved", () -> driver.value().equals("bye") && driver.isUsable("#edit"));
+    }
+
+    @Test
+    void slowLoginsEndAndTheMembersAppear() {
+        cluster.enableAuth();
+        Predicate<SentRequest> isLogin = SentRequest.named("Authenticate");
+        cluster.traffic().setServerTime(100, request -> Duration.ofSeconds(isLogin.test(request) ? 3 : 0));
+        ConnectionSettings root = access(ApiVersion.V3).withCredentials(TestCluster.ROOT, Accounts.UNKNOWN);
+        driver.robot().interact(() -> wiring.window().openRemote(root));
+        driver.advance(Duration.ofSeconds(15));
+        driver.expect("the members", () -> driver.shows("Live") && driver.showsPartly("1 of 1 up"));
+
+        cluster.traffic().takeRequests();
+        driver.advance(Duration.ofSeconds(10));
+        assertThat(cluster.traffic().takeRequests()).isNotEmpty().noneMatch(isLogin);
     }
 
     @Test

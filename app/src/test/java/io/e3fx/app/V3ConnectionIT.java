@@ -309,7 +309,7 @@ class V3ConnectionIT {
 
     private V3Client impatientClient(CuttableProxy proxy) {
         Duration generous = Duration.ofSeconds(30);
-        ClientLimits limits = new ClientLimits(generous, generous, IDLE_TIMEOUT, 1 << 20, 1 << 20, 4000);
+        ClientLimits limits = new ClientLimits(generous, generous, generous, IDLE_TIMEOUT, 1 << 20, 1 << 20, 4000);
         return closeLater(new V3Client(
                 Endpoint.parseList(proxy.url()), ClientOptions.defaults().withLimits(limits)));
     }

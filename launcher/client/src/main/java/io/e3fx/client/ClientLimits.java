@@ -8,6 +8,8 @@ import java.time.Duration;
  * @param connectTimeout applies to each connection attempt
  * @param responseTimeout the wait for response headers. It should exceed 7 s, the time that etcd takes by default to
  *     report a missing quorum
+ * @param loginTimeout if longer than {@code responseTimeout}, the wait for a v3 login at a member that is slow to hash
+ *     the password, but otherwise responds
  * @param idleTimeout the longest pause within a body; a watch may be idle for as long as its server responds to pings
  * @param maxReplyBytes a longer body is treated as a failed response
  * @param maxEventBytes the limit for one watch event; the default fits an old and a new value of 10 MiB with worst-case
@@ -17,6 +19,7 @@ import java.time.Duration;
 public record ClientLimits(
         Duration connectTimeout,
         Duration responseTimeout,
+        Duration loginTimeout,
         Duration idleTimeout,
         long maxReplyBytes,
         int maxEventBytes,
@@ -38,15 +41,27 @@ public record ClientLimits(
     }
 
     /**
-     * Returns timeouts of 2 s (connect), 10 s (response) and 30 s (idle), and limits of 1 GiB per response and 128 MiB
-     * per event.
+     * Returns timeouts of 2 s (connect), 10 s (response and login) and 30 s (idle), and limits of 1 GiB per response and
+     * 128 MiB per event.
      */
     public static ClientLimits defaults() {
         return new ClientLimits(
-                Duration.ofSeconds(2), Duration.ofSeconds(10), Duration.ofSeconds(30), 1L << 30, 128 << 20, 4000);
+                Duration.ofSeconds(2),
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(30),
+                1L << 30,
+                128 << 20,
+                4000);
     }
 
     public ClientLimits withTimeouts(Duration connect, Duration response) {
-        return new ClientLimits(connect, response, idleTimeout, maxReplyBytes, maxEventBytes, maxTargetBytes);
+        return new ClientLimits(
+                connect, response, loginTimeout, idleTimeout, maxReplyBytes, maxEventBytes, maxTargetBytes);
+    }
+
+    /** Like {@link #withTimeouts}, but a slow login gets no extra time. */
+    public ClientLimits withStrictTimeouts(Duration connect, Duration response) {
+        return new ClientLimits(connect, response, response, idleTimeout, maxReplyBytes, maxEventBytes, maxTargetBytes);
     }
 }

@@ -41,7 +41,7 @@ final class Probes implements AutoCloseable {
 
     Probes(ClusterLayout layout, Duration timeout) {
         this.layout = layout;
-        this.limits = ClientLimits.defaults().withTimeouts(timeout, timeout);
+        this.limits = ClientLimits.defaults().withStrictTimeouts(timeout, timeout);
     }
 
     /**

@@ -280,6 +280,7 @@ public final class FactsReader {
         ClientLimits limits = new ClientLimits(
                 usual.connectTimeout(),
                 timeout,
+                usual.loginTimeout(),
                 timeout,
                 MAX_METRICS_BYTES,
                 usual.maxEventBytes(),

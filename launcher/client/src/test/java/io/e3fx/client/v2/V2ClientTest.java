@@ -371,8 +371,8 @@ class V2ClientTest {
     @Test
     void timesOutOnStalledBody() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
-        ClientLimits limits =
-                new ClientLimits(Untimed.TIMEOUT, Untimed.TIMEOUT, Duration.ofMillis(50), 1 << 20, 1 << 20, 4000);
+        ClientLimits limits = new ClientLimits(
+                Untimed.TIMEOUT, Untimed.TIMEOUT, Untimed.TIMEOUT, Duration.ofMillis(50), 1 << 20, 1 << 20, 4000);
         try (FakeMember stopping = new FakeMember((_, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);
                     FakeMember.chunk(out, "{\"action\":");

@@ -249,7 +249,7 @@ class WatchTest {
     @Test
     void oversizedEventTerminatesStream() throws Exception {
         ClientLimits limits =
-                new ClientLimits(LONG, LONG, LONG, 1 << 20, event(28).length() - 1, 4000);
+                new ClientLimits(LONG, LONG, LONG, LONG, 1 << 20, event(28).length() - 1, 4000);
         CountDownLatch never = new CountDownLatch(1);
         try (FakeMember member = new FakeMember((_, out) -> {
                     FakeMember.begin(out, FakeMember.INDEXES);

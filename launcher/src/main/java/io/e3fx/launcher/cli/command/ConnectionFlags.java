@@ -255,7 +255,7 @@ public final class ConnectionFlags {
 
     private ClientLimits limits() {
         ClientLimits defaults = ClientLimits.defaults();
-        return defaults.withTimeouts(
+        return defaults.withStrictTimeouts(
                 timeout(DIAL_TIMEOUT, defaults.connectTimeout()), timeout(COMMAND_TIMEOUT, defaultTimeout));
     }
 

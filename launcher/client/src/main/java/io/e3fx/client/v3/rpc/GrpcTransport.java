@@ -69,6 +69,7 @@ final class GrpcTransport implements V3Transport {
                 new ClientLimits(
                         limits.connectTimeout(),
                         LONG_TIMEOUT,
+                        limits.loginTimeout(),
                         LONG_TIMEOUT,
                         limits.maxReplyBytes(),
                         limits.maxEventBytes(),
@@ -82,6 +83,7 @@ final class GrpcTransport implements V3Transport {
                 new ClientLimits(
                         limits.connectTimeout(),
                         limits.responseTimeout(),
+                        limits.loginTimeout(),
                         limits.idleTimeout(),
                         Math.min(maxBytes, limits.maxReplyBytes()),
                         limits.maxEventBytes(),
@@ -97,11 +99,23 @@ final class GrpcTransport implements V3Transport {
             return call(endpoint, rpc, payload, metadata, onHeaders);
         } catch (IOException failure) {
             if (failure instanceof NoResponseException && waitsForQuorum(rpc, payload)) {
-                requireLeader(endpoint);
+                boolean isResponsive = requireLeader(endpoint);
+                if (isResponsive && allowsMoreTime(rpc)) {
+                    // The member also hashes for an abandoned login, so short retries would overload it without end.
+                    return withResponseTimeout(limits.loginTimeout()).call(endpoint, rpc, payload, token, onHeaders);
+                }
             }
             reconnectIfSilent(endpoint, failure);
             throw failure;
         }
+    }
+
+    private boolean allowsMoreTime(V3Method<?> rpc) {
+        return rpc.equals(V3Method.AUTHENTICATE) && limits.loginTimeout().compareTo(limits.responseTimeout()) > 0;
+    }
+
+    private GrpcTransport withResponseTimeout(Duration timeout) {
+        return new GrpcTransport(this, limits.withTimeouts(limits.connectTimeout(), timeout));
     }
 
     /** A connection stays with its member, but a load balancer may lead the next one to a member that responds. */
@@ -128,24 +142,28 @@ final class GrpcTransport implements V3Transport {
      * Checks whether a member has no leader or is just unresponsive, by sending a request with {@code hasleader}
      * metadata. No login is needed, because etcd checks that metadata first.
      *
+     * @return whether the member has responded
      * @throws GrpcException only if the member reports that it has no leader
      */
-    private void requireLeader(Endpoint endpoint) throws GrpcException, InterruptedException {
+    private boolean requireLeader(Endpoint endpoint) throws GrpcException, InterruptedException {
         Duration timeout = Collections.min(List.of(limits.responseTimeout(), LEADER_CHECK_TIMEOUT));
         try {
-            var _ = new GrpcTransport(this, limits.withTimeouts(limits.connectTimeout(), timeout))
+            var _ = withResponseTimeout(timeout)
                     .call(
                             new Route(endpoint, members.existing(endpoint)),
                             V3Method.MEMBERS,
                             MemberListRequest.getDefaultInstance(),
                             Map.of("hasleader", "true"),
                             () -> {});
+            return true;
         } catch (GrpcException rejection) {
             if (rejection.is(FailureCause.NO_LEADER)) {
                 throw rejection;
             }
+            return rejection.status() != GrpcException.UNAVAILABLE;
         } catch (IOException _) {
             // The leader check failed too, so the caller reports the timeout of the original request.
+            return false;
         }
     }
 

@@ -3,6 +3,7 @@ package io.e3fx.client.v3.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.client.ClientLimits;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.Key;
 import io.e3fx.client.UnavailableException;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class LoginTest {
+
+    private static final Duration SECOND = Duration.ofSeconds(1);
 
     @AutoClose
     private final TestKit kit = new TestKit();
@@ -73,6 +76,58 @@ class LoginTest {
 
         early.readSerializable(Key.of("/a"));
         assertThat(takeLoginCount()).isOne();
+    }
+
+    @Test
+    void waitsLongerForALoginAtAMemberThatResponds() throws Exception {
+        V3Client polls = clientWith(ClientLimits.defaults().withTimeouts(SECOND, SECOND));
+        hashFor(Duration.ofSeconds(3));
+
+        assertThat(polls.confirm().value()).isTrue();
+        assertThat(polls.confirm().value()).isTrue();
+        assertThat(takeLoginCount()).isEqualTo(2);
+    }
+
+    @Test
+    void givesUpAfterTheLongerWait() {
+        hashFor(Duration.ofMinutes(1));
+
+        assertThat(timeToFail(ClientLimits.defaults().withTimeouts(SECOND, SECOND)))
+                .hasSeconds(11);
+        assertThat(takeLoginCount()).isEqualTo(2);
+    }
+
+    @Test
+    void doesNotWaitLongerForAFrozenMember() {
+        cluster.members().getFirst().freeze();
+
+        assertThat(timeToFail(ClientLimits.defaults().withTimeouts(SECOND, SECOND)))
+                .hasSeconds(2);
+    }
+
+    @Test
+    void strictTimeoutAlsoLimitsALogin() {
+        hashFor(Duration.ofSeconds(3));
+
+        assertThat(timeToFail(ClientLimits.defaults().withStrictTimeouts(SECOND, SECOND)))
+                .hasSeconds(1);
+    }
+
+    private void hashFor(Duration time) {
+        cluster.traffic()
+                .setServerTime(10, request -> SentRequest.named("Authenticate").test(request) ? time : Duration.ZERO);
+    }
+
+    private V3Client clientWith(ClientLimits limits) {
+        return new V3Client(
+                cluster.endpoints(),
+                kit.options().withCredentials(TestCluster.ROOT).withLimits(limits));
+    }
+
+    private Duration timeToFail(ClientLimits limits) {
+        long startNanos = kit.clock().nanoTime();
+        assertThatThrownBy(clientWith(limits)::confirm).isInstanceOf(UnavailableException.class);
+        return kit.clock().since(startNanos);
     }
 
     /** Sends a request that times out, which advances the test kit's clock by ten seconds. */

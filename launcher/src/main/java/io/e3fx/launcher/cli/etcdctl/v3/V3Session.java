@@ -235,6 +235,7 @@ final class V3Session implements AutoCloseable {
         return new ClientLimits(
                 timeout(V3Flag.DIAL_TIMEOUT),
                 timeout,
+                timeout,
                 idleTimeout,
                 defaults.maxReplyBytes(),
                 defaults.maxEventBytes(),

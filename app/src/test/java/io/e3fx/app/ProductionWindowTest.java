@@ -124,6 +124,27 @@ class ProductionWindowTest extends KitWindow {
         driver.expect("production", this::isMarked);
     }
 
+    @Test
+    void saveInAnUnansweredTwinDoesNotCallItProduction() {
+        open(at(member(0)).with(WriteCaution.PRODUCTION));
+        driver.expect("the mark", this::isMarked);
+        cluster = cluster.twin();
+        put("/app/one", "1");
+        open(at(member(0)));
+        driver.expect("the offer", this::isOffered);
+        driver.reveal("/app/one");
+        driver.click("#edit");
+        driver.type("0");
+
+        driver.click("#save");
+
+        driver.expect("the doubt", () -> driver.shows("This may be a production cluster."));
+        assertThat(driver.texts()).noneMatch(text -> text.contains("to production"));
+        assertThat(get("/app/one")).isEqualTo("1");
+        driver.click("#dialog-action");
+        assertThat(get("/app/one")).contains("0");
+    }
+
     private void restartWithSavedProduction() throws Throwable {
         String settings = """
                 {"version":2,"connections":[{"name":"orders","kind":"production","addresses":"%s"}]}""";

@@ -16,7 +16,7 @@ record SaveFeedback(Page page, Runnable focusValue) implements EditorViewModel.L
     @Override
     public void review(TreePath key, Bytes before, Bytes after, Runnable save) {
         if (isProduction()) {
-            confirm("review", key, before, after, save);
+            confirm(productionQuestion(), key, before, after, save);
         } else {
             save.run();
         }
@@ -24,11 +24,15 @@ record SaveFeedback(Page page, Runnable focusValue) implements EditorViewModel.L
 
     @Override
     public void reviewMerged(TreePath key, Bytes before, Bytes after, Runnable save) {
-        confirm(isProduction() ? "review" : "review.merged", key, before, after, save);
+        confirm(isProduction() ? productionQuestion() : "review.merged", key, before, after, save);
     }
 
     private boolean isProduction() {
         return page.safeguard().productionProperty().get();
+    }
+
+    private String productionQuestion() {
+        return page.safeguard().markedProperty().get() ? "review" : "review.possible";
     }
 
     private void confirm(String question, TreePath key, Bytes before, Bytes after, Runnable save) {

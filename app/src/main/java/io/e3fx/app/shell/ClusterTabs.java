@@ -6,12 +6,14 @@ import io.e3fx.app.local.LocalMembers;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.StartView;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.workspace.ClusterPages;
 import io.e3fx.app.shell.workspace.RunningTasks;
 import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -36,6 +39,7 @@ import javafx.scene.control.Tab;
 import javafx.scene.control.TabPane;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
+import javafx.stage.Window;
 import javafx.util.Subscription;
 
 /** The window's tabs: a permanent one for the welcome page, and one for each cluster. */
@@ -57,12 +61,14 @@ final class ClusterTabs implements AutoCloseable {
     private final List<Runnable> remoteListeners = new ArrayList<>();
     private final Tab welcome;
     private final RunningTasks runningTasks;
+    private final FxMailbox mailbox;
     private final Texts texts;
 
-    ClusterTabs(WelcomePage page, RunningTasks runningTasks, Texts texts) {
-        this.runningTasks = runningTasks;
-        this.texts = texts;
-        welcome = new Tab(texts.get("welcome.tab"), page);
+    ClusterTabs(Window window, PageContext context) {
+        this.runningTasks = new RunningTasks(window, cluster -> title(pane.getTabs(), cluster), context);
+        this.mailbox = context.background().mailbox();
+        this.texts = context.texts();
+        welcome = new Tab(texts.get("welcome.tab"));
         welcome.setGraphic(new IconView(Icon.HOME));
         welcome.setClosable(false);
         pane.getTabs().add(welcome);
@@ -90,6 +96,36 @@ final class ClusterTabs implements AutoCloseable {
             focused.fireEvent(press.copyFor(focused, focused));
             press.consume();
         }
+    }
+
+    void setWelcome(Node page) {
+        welcome.setContent(page);
+    }
+
+    RunningTasks runningTasks() {
+        return runningTasks;
+    }
+
+    /** The selected tab's workspace; empty on the welcome page. */
+    Optional<Workspace> workspace() {
+        return selected().map(ClusterPages::shown);
+    }
+
+    /** Each open keyspace, in the order of the tabs. */
+    List<ShownCluster> clusters() {
+        return all().stream()
+                .flatMap(pages -> pages.all().stream())
+                .<ShownCluster>map(Workspace::cluster)
+                .toList();
+    }
+
+    /** Focuses the page that is shown on the next pulse. */
+    void focusPage() {
+        mailbox.post(() -> workspace().ifPresent(page -> {
+            // The mailbox may run before a new page has its skins, which add the tree to the scene.
+            pane.applyCss();
+            page.focus();
+        }));
     }
 
     TabPane pane() {
@@ -143,7 +179,11 @@ final class ClusterTabs implements AutoCloseable {
      * and v3, appends the API version.
      */
     String title(ShownCluster cluster) {
-        for (Tab tab : pane.getTabs()) {
+        return title(pane.getTabs(), cluster);
+    }
+
+    private static String title(List<Tab> tabs, ShownCluster cluster) {
+        for (Tab tab : tabs) {
             if (page(tab, cluster).isPresent()) {
                 boolean hasBoth = pages(tab).orElseThrow().hasOtherApi();
                 return hasBoth
@@ -201,6 +241,13 @@ final class ClusterTabs implements AutoCloseable {
         tab.setText(title);
         mark(tab);
         remoteListeners.forEach(Runnable::run);
+    }
+
+    /** Changes a part of a remote tab's state that the tab does not show. */
+    static void update(Tab tab, UnaryOperator<RemoteTab> change) {
+        if (tab.getUserData() instanceof Place place) {
+            tab.setUserData(new Place(place.key(), remote(tab).map(change)));
+        }
     }
 
     void rename(Tab tab, String title) {

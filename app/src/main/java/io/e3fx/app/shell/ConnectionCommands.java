@@ -20,7 +20,6 @@ import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.PromptQueue;
 import io.e3fx.app.ui.SavePrompt;
 import io.e3fx.app.ui.Subscriptions;
-import io.e3fx.client.Credentials;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.SaveTarget;
 import io.e3fx.keyspace.formats.InvalidFileException;
@@ -29,39 +28,24 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.stage.FileChooser;
+import javafx.util.Subscription;
 
 /** The commands that open, save, import and export connections. Confined to the FX thread. */
 final class ConnectionCommands implements WelcomePage.Connecting {
 
-    /** The operations on tabs that these commands need. */
-    interface Tabs {
-        /** Shows a cluster in the connection's tab, or in a new one. */
-        void open(ConnectionSettings found, Connection from, boolean selects);
-
-        /** Selects a saved connection's tab, and returns whether it has one. */
-        boolean select(Connection connection);
-
-        /** Applies an edit of a saved connection to its tabs. */
-        void edited(Connection old, Connection now);
-
-        /** The connection of the selected tab; empty on Home. */
-        Optional<ConnectionSettings> selected();
-
-        /** Notes that the user has asked for a tab. The result says whether the user still waits for it. */
-        BooleanSupplier startRequest();
-    }
-
     private final WindowHost host;
-    private final Tabs tabs;
+    private final RemoteTabs tabs;
+    private final TabRequests requests;
     private final SettingsStore settingsStore;
     private final PageContext context;
     private final PromptQueue prompts;
@@ -70,14 +54,22 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     private final KeychainUpdates keychain;
     private final MemberOffer memberOffer;
     private final Subscriptions memberSearches = new Subscriptions();
+    private final List<BiConsumer<Connection, Connection>> editListeners = new ArrayList<>();
 
     ConnectionCommands(
-            WindowHost host, Tabs tabs, SettingsStore settingsStore, KeychainPasswords passwords, PageContext context) {
+            WindowHost host,
+            RemoteTabs tabs,
+            TabRequests requests,
+            SettingsStore settingsStore,
+            KeychainPasswords passwords,
+            KeychainUpdates keychain,
+            PageContext context) {
         this.host = host;
         this.settingsStore = settingsStore;
         this.context = context;
         this.tabs = tabs;
-        this.keychain = new KeychainUpdates(passwords, this::all, host, context);
+        this.requests = requests;
+        this.keychain = keychain;
         this.memberOffer = new MemberOffer(
                 host,
                 context,
@@ -96,6 +88,12 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 settingsStore.connectionsProperty(),
                 saved -> store(Optional.of(saved.withoutPasswords()), saved),
                 (failed, target) -> dialog(failed, target, _ -> {}));
+    }
+
+    /** Reports each edit of a saved connection: what the dialog showed, and what the user left there. */
+    Subscription onEdit(BiConsumer<Connection, Connection> listener) {
+        editListeners.add(listener);
+        return () -> editListeners.remove(listener);
     }
 
     /** Stops all attempts and tunnels. */
@@ -131,7 +129,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     @Override
     public void open(Connection connection) {
         if (!tabs.select(connection)) {
-            opener.open(new Request(connection, tabs.startRequest(), this::showDetected));
+            opener.open(new Request(connection, requests.start(), this::showDetected));
         }
     }
 
@@ -165,11 +163,6 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         } else {
             context.background().mailbox().post(action);
         }
-    }
-
-    /** Stores a password that the tab's cluster has accepted, if the tab gets that user's password from the keychain. */
-    void updatePassword(Connection ofTab, Credentials accepted) {
-        keychain.submit(ofTab.name(), () -> KeychainEdit.replacing(ofTab, accepted, all()), _ -> {});
     }
 
     /** Reopens the tabs of the previous run, even if their clusters do not respond. */
@@ -382,7 +375,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 .map(was -> was.with(was.form().withPasswords(shownPassword, "")));
         KeychainEdit edit = KeychainEdit.between(before, all()).saving(old, connection);
         keychain.submit(connection.name(), () -> edit, _ -> {});
-        old.ifPresent(was -> tabs.edited(was, connection));
+        old.ifPresent(was -> editListeners.forEach(listener -> listener.accept(was, connection)));
     }
 
     private static Optional<String> nameOf(Connection connection) {

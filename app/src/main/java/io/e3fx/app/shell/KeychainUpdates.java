@@ -5,6 +5,7 @@ import io.e3fx.app.connect.KeychainEdit;
 import io.e3fx.app.connect.KeychainPasswords;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.WindowHost;
+import io.e3fx.client.Credentials;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -85,5 +86,10 @@ final class KeychainUpdates {
                     context.texts().get("connection.retry"),
                     () -> submit(update));
         }
+    }
+
+    /** Stores a password that the tab's cluster has accepted, if the tab gets that user's password from the keychain. */
+    void updatePassword(Connection ofTab, Credentials accepted) {
+        submit(ofTab.name(), () -> KeychainEdit.replacing(ofTab, accepted, saved.get()), _ -> {});
     }
 }

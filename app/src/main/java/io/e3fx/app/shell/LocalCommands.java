@@ -12,6 +12,7 @@ import io.e3fx.app.local.NewClusterDialog;
 import io.e3fx.app.local.PortField;
 import io.e3fx.app.local.ResetDialog;
 import io.e3fx.app.local.SettingsDialogs;
+import io.e3fx.app.local.StartView;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.TerminalDialog;
 import io.e3fx.app.page.WindowHost;
@@ -31,8 +32,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
 
 /** The commands for local clusters. Confined to the FX thread. */
 final class LocalCommands implements LocalRow.Actions {
@@ -40,7 +43,7 @@ final class LocalCommands implements LocalRow.Actions {
     /** The window operations that these commands need. */
     interface Place {
         /** Selects a tab that shows the progress of the cluster's start, or opens one with this title. */
-        void showStart(String title, LocalViewModel cluster);
+        void showStart(String title, LocalViewModel cluster, Supplier<Node> startView);
 
         /** Builds the pages behind that progress, unless the user has closed the tab. */
         void prepare(LocalViewModel cluster);
@@ -107,9 +110,14 @@ final class LocalCommands implements LocalRow.Actions {
         showIfStarting(cluster);
     }
 
+    /** Creates the view of a start's progress or failure. */
+    Node startView(LocalViewModel cluster) {
+        return new StartView(cluster, this, texts);
+    }
+
     private void showIfStarting(LocalViewModel cluster) {
         if (cluster.isStarting()) {
-            place.showStart(title(cluster), cluster);
+            place.showStart(title(cluster), cluster, () -> startView(cluster));
         }
     }
 
@@ -125,7 +133,7 @@ final class LocalCommands implements LocalRow.Actions {
     public void show(LocalViewModel cluster) {
         LocalState state = cluster.state();
         if (cluster.isStarting()) {
-            place.showStart(title(cluster), cluster);
+            place.showStart(title(cluster), cluster, () -> startView(cluster));
         } else if (state.obstacle().isPresent()) {
             host.warn(state.obstacle().get());
         } else {

@@ -4,6 +4,7 @@ import io.e3fx.app.local.LocalState;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.WindowHost;
 import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.LocalLogin;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
@@ -40,41 +42,56 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
     /** The probes wait longer, because a new member's first metrics and health check cost it much CPU time. */
     private static final Duration FIRST_PROBES = Duration.ofSeconds(1);
 
-    private final MainWindow window;
+    private final WindowHost host;
+    private final ClusterTabs tabs;
+    private final TabRequests requests;
+    private final PageFactory factory;
+    private final WindowStatus windowStatus;
     private final SettingsStore settingsStore;
     private final PageContext context;
     private final Map<LocalViewModel, LocalConnection> connections = new HashMap<>();
     private final Subscriptions subscriptions = new Subscriptions();
     private boolean isClosed;
 
-    LocalTabs(MainWindow window, SettingsStore settingsStore, PageContext context) {
-        this.window = window;
+    LocalTabs(
+            WindowHost host,
+            ClusterTabs tabs,
+            TabRequests requests,
+            PageFactory factory,
+            WindowStatus windowStatus,
+            SettingsStore settingsStore,
+            PageContext context) {
+        this.host = host;
+        this.tabs = tabs;
+        this.requests = requests;
+        this.factory = factory;
+        this.windowStatus = windowStatus;
         this.settingsStore = settingsStore;
         this.context = context;
     }
 
     /** Keeps the cluster's present and future tabs up to date. */
-    void follow(LocalViewModel cluster) {
+    void follow(LocalViewModel cluster, Supplier<Node> startView) {
         subscriptions.add(cluster.stateProperty().subscribe(state -> stateChanged(cluster, state)));
-        subscriptions.add(cluster.pendingProperty().subscribe((before, _) -> pendingChanged(cluster, before)));
+        subscriptions.add(
+                cluster.pendingProperty().subscribe((before, _) -> pendingChanged(cluster, before, startView)));
         subscriptions.add(cluster.failureProperty().subscribe((_, _) -> leaveAbandonedStart(cluster)));
     }
 
     @Override
-    public void showStart(String title, LocalViewModel cluster) {
+    public void showStart(String title, LocalViewModel cluster, Supplier<Node> startView) {
         if (!isSelected(cluster)) {
-            window.tabs().openLocal(title, cluster, () -> window.startView(cluster));
+            tabs.openLocal(title, cluster, startView);
         }
         focusStart(cluster);
     }
 
     @Override
     public void prepare(LocalViewModel cluster) {
-        window.tabs()
-                .startTabOf(cluster)
+        tabs.startTabOf(cluster)
                 .ifPresent(tab -> access(cluster).ifPresent(access -> {
                     Node progress = tab.getContent();
-                    Node focused = window.window().getScene().getFocusOwner();
+                    Node focused = host.window().getScene().getFocusOwner();
                     ClusterPages pages = pages(cluster, access.with(ApiVersion.V3));
                     tab.setContent(pages);
                     cover(pages, progress);
@@ -84,10 +101,10 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
 
     @Override
     public void show(String title, LocalViewModel cluster) {
-        if (window.tabs().mainOf(cluster).isPresent()) {
+        if (tabs.mainOf(cluster).isPresent()) {
             select(title, cluster, ApiVersion.V3);
         } else {
-            open(title, cluster, window.requests().start());
+            open(title, cluster, requests.start());
         }
     }
 
@@ -97,35 +114,32 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
             if (isAwaited.getAsBoolean()) {
                 select(title, cluster, api);
             } else {
-                access(cluster)
-                        .ifPresent(now -> window.tabs().addLocal(title, cluster, () -> pages(cluster, now.with(api))));
+                access(cluster).ifPresent(now -> tabs.addLocal(title, cluster, () -> pages(cluster, now.with(api))));
             }
         };
         access(cluster).ifPresent(access -> searchApi(access, found));
     }
 
     private void select(String title, LocalViewModel cluster, ApiVersion api) {
-        Optional<ClusterPages> open = window.tabs().mainOf(cluster);
+        Optional<ClusterPages> open = tabs.mainOf(cluster);
         if (open.isPresent()) {
             ClusterViewModel shown = open.get().shown().cluster();
-            window.tabs().show(shown);
+            tabs.show(shown);
             // A session never sends a rejected password again, and never accepts another cluster ID.
             ConnectionStatus status = shown.statusProperty().get();
             if (!cluster.isStarting() && (status.needsLogin() || status.isDifferentCluster())) {
                 renew(cluster, open.get());
             }
         } else {
-            access(cluster)
-                    .ifPresent(access ->
-                            window.tabs().openLocal(title, cluster, () -> pages(cluster, access.with(api))));
+            access(cluster).ifPresent(access -> tabs.openLocal(title, cluster, () -> pages(cluster, access.with(api))));
         }
-        window.focusPage();
+        tabs.focusPage();
     }
 
     private ClusterPages pages(LocalViewModel cluster, ConnectionSettings detected) {
         ConnectionSettings access = settingsStore.withLastKeyspace(detected);
         settingsStore.rememberDetectedKeyspace(access);
-        return window.pages(access, cluster.members());
+        return factory.create(access, cluster.members());
     }
 
     @Override
@@ -148,20 +162,16 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
 
     @Override
     public void forget(LocalViewModel cluster) {
-        pagesOf(cluster).forEach(window.tabs()::close);
+        pagesOf(cluster).forEach(tabs::close);
         for (String id : connection(cluster).storageIds()) {
-            context.drafts()
-                    .delete(
-                            id,
-                            problem ->
-                                    window.messages().warn(context.texts().get("deleteCluster.draftsKept", problem)));
+            context.drafts().delete(id, problem -> host.warn(context.texts().get("deleteCluster.draftsKept", problem)));
             settingsStore.forget(id);
         }
     }
 
     /** Whether the selected tab shows the cluster's failure, or is about to. */
     boolean showsFailureOf(LocalViewModel cluster) {
-        return window.tabs().isWelcome()
+        return tabs.isWelcome()
                 || (cluster.isStarting()
                         && isSelected(cluster)
                         && !cluster.state().isRunning());
@@ -181,18 +191,17 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
                 pages.connect();
             }
             pages.all().forEach(page -> page.members().refresh());
-            window.showStatus();
+            windowStatus.show();
         }
     }
 
-    private void pendingChanged(LocalViewModel cluster, LocalViewModel.Pending before) {
+    private void pendingChanged(LocalViewModel cluster, LocalViewModel.Pending before, Supplier<Node> startView) {
         renewOutdated(cluster);
         if (cluster.isStarting()) {
-            pagesOf(cluster).forEach(pages -> cover(pages, window.startView(cluster)));
+            pagesOf(cluster).forEach(pages -> cover(pages, startView.get()));
             focusStart(cluster);
         } else if (before == LocalViewModel.Pending.START && isReady(cluster)) {
-            window.tabs()
-                    .mainOf(cluster)
+            tabs.mainOf(cluster)
                     .filter(pages -> hasReplacedPassword(cluster, pages))
                     .ifPresent(pages -> renew(cluster, pages));
             prepare(cluster);
@@ -202,14 +211,14 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         }
         pagesOf(cluster)
                 .forEach(pages -> pages.all().forEach(page -> page.members().refresh()));
-        window.showStatus();
+        windowStatus.show();
     }
 
     /** Replaces the pages from before a reset, a restore or {@code up --auth}. Waits for open dialogs, which may belong to those pages. */
     private void renewOutdated(LocalViewModel cluster) {
         if (!outdated(cluster).isEmpty()) {
             Dialogs.afterLastCloses(
-                    window.window(),
+                    host.window(),
                     context.background().mailbox(),
                     () -> outdated(cluster).forEach(pages -> renew(cluster, pages)));
         }
@@ -226,7 +235,7 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         boolean isGuest = pages.all().stream()
                 .allMatch(
                         page -> page.cluster().session().access().credentials().isEmpty());
-        boolean isMain = window.tabs().mainOf(cluster).equals(Optional.of(pages));
+        boolean isMain = tabs.mainOf(cluster).equals(Optional.of(pages));
         return isGuest
                 && isMain
                 && cluster.state().connection().filter(LocalLogin::usesFile).isPresent();
@@ -246,7 +255,7 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
 
     /** The main tab uses the stored login. A tab that was opened as another user keeps that user. */
     private void renew(LocalViewModel cluster, ClusterPages old) {
-        boolean isMain = window.tabs().mainOf(cluster).equals(Optional.of(old));
+        boolean isMain = tabs.mainOf(cluster).equals(Optional.of(old));
         Optional<ConnectionSettings> access =
                 isMain ? access(cluster) : Optional.of(connection(cluster).bind(old.access()));
         boolean returnsToV3 = isMain && connection(cluster).isOutdated(old.access());
@@ -254,14 +263,14 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
             forgetKeyspace(cluster);
         }
         ApiVersion api = returnsToV3 ? ApiVersion.V3 : old.access().api();
-        access.ifPresent(next -> window.tabs().replace(old, () -> window.pages(next.with(api), cluster.members())));
+        access.ifPresent(next -> tabs.replace(old, () -> factory.create(next.with(api), cluster.members())));
         focusIfSelected(cluster);
     }
 
     private void cover(ClusterPages pages, Node progress) {
         pages.cover(progress);
         pages.setProbing(false);
-        window.showStatus();
+        windowStatus.show();
     }
 
     private void connect(LocalViewModel cluster, ClusterPages pages) {
@@ -284,7 +293,7 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
     private void uncover(LocalViewModel cluster, ClusterPages pages, boolean searchesApi) {
         pages.uncover();
         focusIfSelected(cluster);
-        window.showStatus();
+        windowStatus.show();
         runIfOpenAfter(FIRST_PROBES, pages, () -> pages.setProbing(true));
         if (searchesApi) {
             runIfOpenAfter(FIRST_PAINT, pages, () -> showApiInUse(cluster, pages));
@@ -293,7 +302,7 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
 
     private void runIfOpenAfter(Duration delay, ClusterPages pages, Runnable action) {
         context.background().mailbox().postAfter(delay, () -> {
-            if (!isClosed && window.tabs().all().contains(pages)) {
+            if (!isClosed && tabs.all().contains(pages)) {
                 action.run();
             }
         });
@@ -303,7 +312,7 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         searchApi(pages.access(), api -> {
             ApiVersion wanted =
                     settingsStore.withLastKeyspace(pages.access().with(api)).api();
-            boolean maySwitch = pagesOf(cluster).contains(pages) && !Dialogs.isAnyOpen(window.window());
+            boolean maySwitch = pagesOf(cluster).contains(pages) && !Dialogs.isAnyOpen(host.window());
             if (api == ApiVersion.V2 && wanted == api && maySwitch) {
                 pages.show(wanted);
                 settingsStore.rememberDetectedKeyspace(pages.access());
@@ -318,23 +327,23 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
             return;
         }
         boolean wasSelected = isSelected(cluster);
-        window.tabs().startTabOf(cluster).ifPresent(window.tabs()::close);
+        tabs.startTabOf(cluster).ifPresent(tabs::close);
         for (ClusterPages pages : pagesOf(cluster)) {
             if (pages.shown().isWaiting()) {
-                window.tabs().close(pages);
+                tabs.close(pages);
             } else if (pages.shown().isCovered()) {
                 uncover(cluster, pages, false);
             }
         }
         if (wasSelected && !isSelected(cluster)) {
-            window.tabs().showWelcome();
+            tabs.showWelcome();
         }
     }
 
     /** Focuses the progress itself. JavaFX would otherwise focus Cancel, which a repeated key would press. */
     private void focusStart(LocalViewModel cluster) {
         if (isSelected(cluster)) {
-            Node content = window.tabs().selectedProperty().getValue().getContent();
+            Node content = tabs.selectedProperty().getValue().getContent();
             Optional.ofNullable(content.lookup(".start-view")).ifPresent(Node::requestFocus);
         }
     }
@@ -356,19 +365,19 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
     }
 
     private List<ClusterPages> pagesOf(LocalViewModel cluster) {
-        return window.tabs().all().stream()
+        return tabs.all().stream()
                 .filter(pages -> pages.shown().cluster().memberActions().equals(cluster.members()))
                 .toList();
     }
 
     private void focusIfSelected(LocalViewModel cluster) {
         if (isSelected(cluster)) {
-            window.focusPage();
+            tabs.focusPage();
         }
     }
 
     private boolean isSelected(LocalViewModel cluster) {
-        return window.tabs().localProperty().getValue().equals(Optional.of(cluster));
+        return tabs.localProperty().getValue().equals(Optional.of(cluster));
     }
 
     private static boolean isReady(LocalViewModel cluster) {

@@ -1,7 +1,5 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.cluster.members.MemberActions;
-import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.KeychainPasswords;
 import io.e3fx.app.connect.snapshot.SnapshotDrop;
 import io.e3fx.app.diagnostics.AppLog;
@@ -10,13 +8,11 @@ import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalMembers;
 import io.e3fx.app.local.LocalNotifications;
 import io.e3fx.app.local.LocalViewModel;
-import io.e3fx.app.local.StartView;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.WindowHost;
-import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.PollPace;
 import io.e3fx.app.shell.settings.PreferencesDialog;
@@ -42,7 +38,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
@@ -73,16 +68,14 @@ public final class MainWindow implements AutoCloseable {
     private final SettingsStore settingsStore;
     private final Toasts toasts;
     private final WindowHost messages;
-    private final StatusLine statusLine;
     private final Diagnostics diagnostics;
     private final ConnectionCommands connections;
     private final WelcomePage welcome;
-    private final RunningTasks runningTasks;
     private final ClusterTabs tabs;
     private final TabRequests requests;
     private final RemoteTabs remoteTabs;
     private final SnapshotTabs snapshots;
-    private final TabHost.Shared shared;
+    private final ConnectionEdits edits;
     private final CommandPalette palette;
     private final CommandTable commands = new CommandTable();
     private final Subscriptions subscriptions = new Subscriptions();
@@ -100,28 +93,54 @@ public final class MainWindow implements AutoCloseable {
         this.toasts = new Toasts(context.clock(), context.texts());
         this.messages = new WindowMessages(stage, toasts, context.texts());
         this.clusters = clusters;
-        LocalTabs localTabs = new LocalTabs(this, settingsStore, context);
-        subscriptions.add(localTabs::close);
-        this.local = new LocalCommands(clusters, localTabs, messages, context.background(), context.texts());
         this.theme = theme;
         this.settingsStore = settingsStore;
         this.context = context;
-        this.statusLine = new StatusLine(context);
-        this.diagnostics = new Diagnostics(log, messages, this::clusters, context);
-        this.connections = new ConnectionCommands(messages, new ConnectionTabs(), settingsStore, passwords, context);
+        this.tabs = new ClusterTabs(stage, context);
+        this.requests = new TabRequests(stage, tabs.selectedProperty());
+        this.diagnostics = new Diagnostics(log, messages, tabs::clusters, context);
+        StatusLine statusLine = new StatusLine(context);
+        WindowStatus status = new WindowStatus(tabs, statusLine);
+        PageFactory factory = new PageFactory(settingsStore, context);
+        LocalTabs localTabs = new LocalTabs(messages, tabs, requests, factory, status, settingsStore, context);
+        subscriptions.add(localTabs::close);
+        this.local = new LocalCommands(clusters, localTabs, messages, context.background(), context.texts());
+        this.snapshots = new SnapshotTabs(stage, tabs, factory, local, settingsStore, context);
+        RecentAddresses recent = new RecentAddresses(settingsStore);
+        KeychainUpdates keychain =
+                new KeychainUpdates(passwords, settingsStore.connectionsProperty()::get, messages, context);
+        this.remoteTabs = new RemoteTabs(
+                stage,
+                tabs,
+                factory,
+                keychain,
+                recent,
+                settingsStore,
+                context.background().mailbox());
+        this.connections =
+                new ConnectionCommands(messages, remoteTabs, requests, settingsStore, passwords, keychain, context);
+        this.edits = new ConnectionEdits(remoteTabs, connections, settingsStore);
+        TabHost.Shared shared = new TabHost.Shared(
+                stage,
+                tabs,
+                factory,
+                toasts,
+                statusLine,
+                new TreeClipboard(),
+                remoteTabs,
+                edits,
+                snapshots,
+                local,
+                clusters::runningMembers);
+        factory.setHosts(() -> new TabHost(shared, settingsStore, context));
         this.welcome = new WelcomePage(
                 clusters,
                 local,
                 connections,
-                () -> run(AppCommand.OPEN_SNAPSHOT),
+                snapshots::choose,
                 endpoints -> messages.copy(endpoints, context.texts().get("copied.url")),
                 context);
-        this.runningTasks = new RunningTasks(stage, this::title, context);
-        this.tabs = new ClusterTabs(welcome, runningTasks, context.texts());
-        this.requests = new TabRequests(stage, tabs.selectedProperty());
-        this.remoteTabs = new RemoteTabs(this, connections, settingsStore, context);
-        this.snapshots = new SnapshotTabs(this, local, settingsStore, context);
-        this.shared = new TabHost.Shared(toasts, statusLine, new TreeClipboard(), remoteTabs, snapshots, local);
+        tabs.setWelcome(welcome);
         ObservableValue<Optional<Workspace>> shown = tabs.workspaceProperty();
         MenuModel menu = new MenuModel(
                 context.texts(),
@@ -155,7 +174,7 @@ public final class MainWindow implements AutoCloseable {
         stage.setMinWidth(MIN_WIDTH);
         stage.setMinHeight(MIN_HEIGHT);
         settingsStore.restore(stage);
-        showRecent();
+        subscriptions.add(recent.listedProperty().subscribe(listed -> welcome.showRecent(listed, recent::forget)));
         subscriptions.add(settingsStore.connectionsProperty().subscribe(welcome::showConnections));
         subscriptions.add(tabs.selectedProperty()
                 .flatMap(tab -> tab.isClosable() ? tab.textProperty() : null)
@@ -163,15 +182,15 @@ public final class MainWindow implements AutoCloseable {
                 .subscribe(this::showTitle));
         subscriptions.add(shown.subscribe(_ -> {
             refreshLocalClusters();
-            showStatus();
+            status.show();
         }));
-        subscriptions.add(tabs.localProperty().subscribe((_, _) -> showStatus()));
+        subscriptions.add(tabs.localProperty().subscribe((_, _) -> status.show()));
         // The palette offers the local clusters on every tab, and the user may have changed them in a terminal.
         subscriptions.add(stage.focusedProperty().subscribe((_, _) -> clusters.refresh()));
         subscriptions.add(
                 shown.flatMap(page -> page.map(workspace -> workspace.cluster().statusProperty())
                                 .orElse(null))
-                        .subscribe((_, _) -> showStatus()));
+                        .subscribe((_, _) -> status.show()));
         subscriptions.add(theme.appearanceProperty().subscribe(settingsStore::remember));
         subscriptions.add(theme.zoomPercentProperty().subscribe(settingsStore::rememberZoom));
         clusters.onEach(cluster -> subscriptions.add(LocalNotifications.install(
@@ -180,13 +199,13 @@ public final class MainWindow implements AutoCloseable {
                 () -> localTabs.showsFailureOf(cluster),
                 context.texts(),
                 () -> local.move(cluster))));
-        clusters.onEach(localTabs::follow);
+        clusters.onEach(cluster -> localTabs.follow(cluster, () -> local.startView(cluster)));
         clusters.onEach(
                 cluster -> cluster.keepsRunningByDefaultProperty().bind(settingsStore.keepsClustersRunningProperty()));
         Ticker ticking = new Ticker(context.clock(), TICK, () -> {
             refreshLocalClusters();
             workspace().ifPresent(Workspace::recover);
-            showStatus();
+            status.show();
         });
         subscriptions.add(ticking.playWhileOnScreen(root));
         // Notifications stop after a rollback until the page has recovered, so a minimized window recovers too.
@@ -201,8 +220,8 @@ public final class MainWindow implements AutoCloseable {
     /** Shows the window, reopens the previous tabs, and opens the local clusters that are running. */
     public void show() {
         stage.show();
-        subscriptions.add(remoteTabs.followSaved());
-        StoredTabs stored = new StoredTabs(this, remoteTabs, settingsStore);
+        subscriptions.add(edits.followSaved().and(remoteTabs.follow()));
+        StoredTabs stored = new StoredTabs(tabs, requests, remoteTabs, settingsStore);
         subscriptions.add(stored.restore(connections));
         clusters.forEachRunning(cluster -> local.restore(cluster, () -> stored.isAwaited(cluster)));
     }
@@ -212,20 +231,13 @@ public final class MainWindow implements AutoCloseable {
         UnstoredDrafts drafts = new UnstoredDrafts(stage, context);
         stage.setOnCloseRequest(request -> {
             request.consume();
-            runningTasks.beforeQuitting(tabs.all(), () -> drafts.beforeQuitting(quit));
+            tabs.runningTasks().beforeQuitting(tabs.all(), () -> drafts.beforeQuitting(quit));
         });
     }
 
     /** Opens a cluster in its own tab and saves its address, but no secrets. */
     public void openRemote(ConnectionSettings access) {
         connections.open(access);
-    }
-
-    void showRecent() {
-        welcome.showRecent(settingsStore.settings().clusters().recent(), address -> {
-            settingsStore.forgetRecent(address);
-            showRecent();
-        });
     }
 
     /** Opens the cluster at these endpoints without credentials. */
@@ -255,7 +267,7 @@ public final class MainWindow implements AutoCloseable {
     }
 
     public Optional<Workspace> workspace() {
-        return tabs.selected().map(ClusterPages::shown);
+        return tabs.workspace();
     }
 
     /** Shows messages that belong to no tab. */
@@ -286,10 +298,7 @@ public final class MainWindow implements AutoCloseable {
 
     /** All clusters that are open, in the order of their tabs. */
     public List<ShownCluster> clusters() {
-        return tabs.all().stream()
-                .flatMap(pages -> pages.all().stream())
-                .<ShownCluster>map(Workspace::cluster)
-                .toList();
+        return tabs.clusters();
     }
 
     public Window window() {
@@ -314,43 +323,8 @@ public final class MainWindow implements AutoCloseable {
         return new StackPane(tabs.pane(), appearance);
     }
 
-    /** Focuses the page that is shown on the next pulse. */
-    void focusPage() {
-        context.background()
-                .mailbox()
-                .post(() -> workspace().ifPresent(page -> {
-                    // The mailbox may run before a new page has its skins, which add the tree to the scene.
-                    tabs.pane().applyCss();
-                    page.focus();
-                }));
-    }
-
-    ClusterTabs tabs() {
-        return tabs;
-    }
-
-    TabRequests requests() {
-        return requests;
-    }
-
-    StartView startView(LocalViewModel cluster) {
-        return new StartView(cluster, local, context.texts());
-    }
-
     private LocalViewModel selectedLocal() {
         return local.selected(tabs.localProperty().getValue());
-    }
-
-    ClusterPages pages(ConnectionSettings access, MemberActions actions) {
-        return new ClusterPages(access, actions, settingsStore, context, newHost());
-    }
-
-    ClusterPages pages(SnapshotSession snapshot) {
-        return new ClusterPages(snapshot, settingsStore, context, newHost());
-    }
-
-    private TabHost newHost() {
-        return new TabHost(this, shared, settingsStore, context);
     }
 
     private void showTitle(String tabTitle) {
@@ -369,14 +343,6 @@ public final class MainWindow implements AutoCloseable {
                 members.cluster().refresh();
             }
         }
-    }
-
-    void showStatus() {
-        workspace().ifPresent(Workspace::tick);
-        statusLine.show(
-                workspace().filter(page -> !page.isCovered()),
-                tabs.localProperty().getValue());
-        tabs.showProblems();
     }
 
     private void register() {
@@ -422,44 +388,10 @@ public final class MainWindow implements AutoCloseable {
         return tabs.localProperty().flatMap(ofTab -> local.selected(ofTab).observe(fact));
     }
 
-    private void run(AppCommand command) {
-        if (!commands.run(command)) {
-            workspace().ifPresent(shown -> shown.run(command));
-        }
-    }
-
     /** Closes the current key's tab, or the cluster's tab if no key is open. */
     private void closeTab() {
         if (workspace().filter(Workspace::closeShownTab).isEmpty()) {
             tabs.closeSelected();
-        }
-    }
-
-    /** Resolves the tabs when they are used, because they are created after the commands that Home needs. */
-    private final class ConnectionTabs implements ConnectionCommands.Tabs {
-        @Override
-        public void open(ConnectionSettings found, Connection from, boolean selects) {
-            remoteTabs.open(found, from, selects);
-        }
-
-        @Override
-        public boolean select(Connection connection) {
-            return remoteTabs.select(connection);
-        }
-
-        @Override
-        public void edited(Connection old, Connection now) {
-            remoteTabs.edited(old, now);
-        }
-
-        @Override
-        public Optional<ConnectionSettings> selected() {
-            return tabs.selected().map(ClusterPages::access);
-        }
-
-        @Override
-        public BooleanSupplier startRequest() {
-            return requests.start();
         }
     }
 }

@@ -16,8 +16,10 @@ import java.util.Optional;
  * @param connection the tab's name and colour, and the form with which it has connected
  * @param access where the tab is connected, as whom, and with which protections
  * @param pending an edit for which the tab has yet to reconnect
+ * @param newLogin the credentials of a sign-in that has yet to reach the keychain
  */
-record RemoteTab(Connection connection, ConnectionSettings access, Optional<Edit> pending) {
+record RemoteTab(
+        Connection connection, ConnectionSettings access, Optional<Edit> pending, Optional<Credentials> newLogin) {
 
     /**
      * An edit that needs a new connection.
@@ -27,7 +29,7 @@ record RemoteTab(Connection connection, ConnectionSettings access, Optional<Edit
     record Edit(ConnectForm form, boolean isPrepared) {}
 
     RemoteTab(Connection connection, ConnectionSettings access) {
-        this(connection, access, Optional.empty());
+        this(connection, access, Optional.empty(), Optional.empty());
     }
 
     String name() {
@@ -65,7 +67,8 @@ record RemoteTab(Connection connection, ConnectionSettings access, Optional<Edit
 
     RemoteTab readOnly() {
         ConnectionSettings locked = access.with(WriteCaution.READ_ONLY);
-        return new RemoteTab(connection.with(connection.form().withCautions(locked.cautions())), locked, pending);
+        return new RemoteTab(
+                connection.with(connection.form().withCautions(locked.cautions())), locked, pending, newLogin);
     }
 
     /** Returns a connection that reopens what the tab shows, with its passwords. */
@@ -99,12 +102,26 @@ record RemoteTab(Connection connection, ConnectionSettings access, Optional<Edit
     }
 
     RemoteTab showing(ConnectionSettings shown) {
-        return new RemoteTab(connection, shown, pending);
+        return new RemoteTab(connection, shown, pending, newLogin);
+    }
+
+    RemoteTab withNewLogin(Optional<Credentials> login) {
+        return new RemoteTab(connection, access, pending, login);
+    }
+
+    /** Returns the tab with settings for which it need not reconnect. */
+    RemoteTab following(Connection saved, ConnectionSettings protectedAccess) {
+        return new RemoteTab(saved, protectedAccess, Optional.empty(), newLogin);
+    }
+
+    /** Whether the tab has had no edit since it was in that state. */
+    boolean isUneditedSince(RemoteTab earlier) {
+        return connection.equals(earlier.connection) && pending.equals(earlier.pending);
     }
 
     /** Returns the tab without its name and its pending edit. */
     RemoteTab unsaved() {
-        return new RemoteTab(asConnection().named(""), access);
+        return following(asConnection().named(""), access);
     }
 
     /**
@@ -123,7 +140,7 @@ record RemoteTab(Connection connection, ConnectionSettings access, Optional<Edit
             return awaiting(now.with(wanted), false);
         }
         ConnectForm form = keepsLogin ? connection.form().withCautions(wanted.cautions()) : wanted;
-        return new RemoteTab(now.with(form), access.withCautions(wanted.cautions()));
+        return following(now.with(form), access.withCautions(wanted.cautions()));
     }
 
     private boolean needsReconnect(ConnectForm wanted, OpenCluster.Saved choices) {
@@ -144,7 +161,8 @@ record RemoteTab(Connection connection, ConnectionSettings access, Optional<Edit
         return new RemoteTab(
                 edited.with(form),
                 access.withCautions(form.cautions()),
-                Optional.of(new Edit(edited.form(), isPrepared)));
+                Optional.of(new Edit(edited.form(), isPrepared)),
+                newLogin);
     }
 
     OpenCluster stored(List<Connection> saved) {

@@ -3,15 +3,12 @@ package io.e3fx.app.shell;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
-import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.connection.ConnectionEvent;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.shell.settings.OpenCluster;
 import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.shell.workspace.ClusterPages;
-import io.e3fx.app.shell.workspace.RunningTasks;
 import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
@@ -20,40 +17,42 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.control.Tab;
+import javafx.stage.Window;
 import javafx.util.Subscription;
 
 /** Opens the tabs of remote clusters. A tab follows the saved connection of its name. Confined to the FX thread. */
 final class RemoteTabs {
-    /** The property of a tab whose sign-in has yet to reach the keychain. It has the accepted credentials. */
-    private static final Object NEW_LOGIN = new Object();
 
-    private final MainWindow window;
+    private final Window window;
     private final ClusterTabs tabs;
-    private final ConnectionCommands connections;
+    private final PageFactory factory;
+    private final KeychainUpdates keychain;
     private final SettingsStore settingsStore;
-    private final RunningTasks runningTasks;
     private final FxMailbox mailbox;
     private final RecentAddresses recent;
     private final TabEvents events;
 
-    RemoteTabs(MainWindow window, ConnectionCommands connections, SettingsStore settingsStore, PageContext context) {
+    RemoteTabs(
+            Window window,
+            ClusterTabs tabs,
+            PageFactory factory,
+            KeychainUpdates keychain,
+            RecentAddresses recent,
+            SettingsStore settingsStore,
+            FxMailbox mailbox) {
         this.window = window;
-        this.tabs = window.tabs();
-        this.connections = connections;
+        this.tabs = tabs;
+        this.factory = factory;
+        this.keychain = keychain;
+        this.recent = recent;
         this.settingsStore = settingsStore;
-        this.runningTasks = new RunningTasks(window.window(), tabs::title, context);
-        this.mailbox = context.background().mailbox();
-        this.recent = new RecentAddresses(settingsStore, window::showRecent);
+        this.mailbox = mailbox;
         this.events = new TabEvents(tabs.pane().getTabs(), this::changed);
     }
 
-    /** Keeps the tabs and the recent addresses consistent with the saved connections, until unsubscribed. */
-    Subscription followSaved() {
-        return settingsStore
-                .connectionsProperty()
-                .subscribe(this::linkNamesakes)
-                .and(settingsStore.connectionsProperty().subscribe(this::lockUnnamedTabs))
-                .and(events.follow())
+    /** Keeps the tabs' titles and the recent addresses up to date, until unsubscribed. */
+    Subscription follow() {
+        return events.follow()
                 .and(tabs.onChange(this::updateTitles))
                 .and(settingsStore.connectionsProperty().subscribe(saved -> saved.forEach(recent::drop)));
     }
@@ -71,14 +70,14 @@ final class RemoteTabs {
         markIfProduction(access);
         Tab tab = find(opened)
                 .orElseGet(() -> tabs.open(
-                        position, opened.title(), window.pages(access, MemberActions.none()), Optional.of(opened)));
+                        position, opened.title(), factory.create(access, MemberActions.none()), Optional.of(opened)));
         RemoteTab state = state(tab);
         if (state.pending().isPresent() || hasOtherPassword(state, opened)) {
             reconnect(tab, access, from, () -> {});
         } else if (from.name().isEmpty()) {
             set(tab, state);
         } else {
-            set(tab, new RemoteTab(from, state.access().withCautions(access.cautions())));
+            set(tab, state.following(from, state.access().withCautions(access.cautions())));
         }
         learnCluster(tab);
         if (selects) {
@@ -101,9 +100,9 @@ final class RemoteTabs {
         return current.isPresent();
     }
 
-    private void select(Tab tab, Optional<ApiVersion> api) {
+    void select(Tab tab, Optional<ApiVersion> api) {
         tabs.select(tab, api.orElse(pages(tab).access().api()));
-        window.focusPage();
+        tabs.focusPage();
     }
 
     private Optional<Tab> find(RemoteTab opened) {
@@ -144,8 +143,8 @@ final class RemoteTabs {
         MemberActions actions = pages(source).shown().cluster().memberActions();
         Tab tab = openedWith(access)
                 .findFirst()
-                .orElseGet(() ->
-                        tabs.open(tabs.pane().getTabs().size(), access.title(), window.pages(access, actions), state));
+                .orElseGet(() -> tabs.open(
+                        tabs.pane().getTabs().size(), access.title(), factory.create(access, actions), state));
         events.log(tab, ConnectionEvent.SIGNED_IN);
         select(tab, Optional.of(access.api()));
     }
@@ -160,8 +159,8 @@ final class RemoteTabs {
         recent.drop(state(tab).connection());
         // Each API has its own users, but the keychain has one entry. It keeps a password that works in v3.
         boolean keepsV3Password = access.api() == ApiVersion.V2 && pages(tab).isConnected(ApiVersion.V3);
-        if (!keepsV3Password) {
-            access.credentials().ifPresent(login -> tab.getProperties().put(NEW_LOGIN, login));
+        if (!keepsV3Password && access.credentials().isPresent()) {
+            ClusterTabs.update(tab, state -> state.withNewLogin(access.credentials()));
         }
     }
 
@@ -171,9 +170,10 @@ final class RemoteTabs {
         }
         learnCluster(tab);
         // Until now, the password could be that of another cluster at this address.
-        if (tab.getProperties().remove(NEW_LOGIN) instanceof Credentials login) {
-            connections.updatePassword(state(tab).connection(), login);
-        }
+        state(tab).newLogin().ifPresent(login -> {
+            ClusterTabs.update(tab, state -> state.withNewLogin(Optional.empty()));
+            keychain.updatePassword(state(tab).connection(), login);
+        });
     }
 
     /** Stores the ID of the first cluster that a connection opens. */
@@ -202,116 +202,35 @@ final class RemoteTabs {
         }
     }
 
-    /** Opens the Connect dialog for the tab, if its cluster is remote. */
-    void edit(Tab tab) {
-        if (!all().contains(tab)) {
-            return;
-        }
-        Runnable showMembers = () -> pages(tab).shown().run(AppCommand.CLUSTER_PAGE);
-        connections.editOpen(
-                state(tab).asConnection(),
-                (access, edited, _) -> reconnect(tab, access, edited, showMembers),
-                saved -> {
-                    set(tab, state(tab).awaiting(saved, false));
-                    prepare(tab, showMembers);
-                });
-    }
-
-    /** Applies an {@linkplain RemoteTab#edited edit} of a saved connection to its tabs. */
-    void edited(Connection old, Connection now) {
-        settingsStore.remember(settingsStore.productionProperty().getValue().afterEdit(old, now));
-        settingsStore.rememberPins(settingsStore.pins().afterEdit(old.origin(), now.origin()));
-        lockUnnamedTabs(List.of(), List.of(now));
-        named(old.name()).forEach(tab -> follow(tab, old, now));
-    }
-
-    /** Locks the unnamed tabs at the addresses of the connections that have just been saved as read-only. */
-    private void lockUnnamedTabs(List<Connection> before, List<Connection> after) {
-        List<Connection> locked = after.stream()
-                .filter(saved -> !before.contains(saved))
-                .filter(saved -> saved.form().cautions().contains(WriteCaution.READ_ONLY))
-                .toList();
-        for (Tab tab : named("")) {
-            if (locked.stream().anyMatch(state(tab)::isAtAddressOf)) {
-                set(tab, state(tab).readOnly());
-            }
-        }
-    }
-
-    private void follow(Tab tab, Connection old, Connection now) {
-        RemoteTab next = state(tab).edited(old, now);
-        set(tab, next);
-        if (next.pending().isPresent()) {
-            prepare(tab, () -> {});
-        } else if (!now.api().equals(old.api())) {
-            now.api().ifPresent(pages(tab)::show);
-        }
-    }
-
-    /** Reconnects for the pending edit, unless the Connect dialog first passes the settings that it has checked. */
-    private void prepare(Tab tab, Runnable then) {
-        RemoteTab waiting = state(tab);
-        Connection edited =
-                waiting.connection().with(waiting.pending().orElseThrow().form());
-        connections.whenKeychainIsCurrent(edited, () -> {
-            if (isStill(tab, waiting)) {
-                connections.prepare(edited, (access, filled, selects) -> {
-                    if (isStill(tab, waiting)) {
-                        if (selects) {
-                            select(tab, Optional.empty());
-                        }
-                        reconnect(tab, access, filled, then);
-                    }
-                });
-            }
-        });
-    }
-
     /** Replaces the tab's pages, once no dialog can refer to them and the user has agreed to stop their tasks. */
-    private void reconnect(Tab tab, ConnectionSettings found, Connection edited, Runnable then) {
+    void reconnect(Tab tab, ConnectionSettings found, Connection edited, Runnable then) {
         RemoteTab waiting = state(tab).awaiting(edited, true);
         set(tab, waiting);
         Runnable replace = () -> {
             ConnectionSettings pinned = found.expecting(state(tab).expectedIdAfter(edited, settingsStore.pins()));
-            tab.getProperties().remove(NEW_LOGIN);
+            ClusterTabs.update(tab, state -> state.withNewLogin(Optional.empty()));
             ConnectionSettings access = edited.api().isPresent()
                     ? pinned
                     : pinned.with(pages(tab).access().api());
             markIfProduction(access);
-            tabs.replace(pages(tab), () -> window.pages(access, MemberActions.none()));
+            tabs.replace(pages(tab), () -> factory.create(access, MemberActions.none()));
             set(tab, new RemoteTab(edited, access));
             recent.add(state(tab));
             if (tab.isSelected()) {
-                window.focusPage();
+                tabs.focusPage();
             }
             then.run();
         };
-        Dialogs.afterLastCloses(window.window(), mailbox, () -> {
+        Dialogs.afterLastCloses(window, mailbox, () -> {
             if (isStill(tab, waiting)) {
-                runningTasks.beforeReconnecting(pages(tab), replace);
+                tabs.runningTasks().beforeReconnecting(pages(tab), replace);
             }
         });
     }
 
     /** Whether the tab is open, and has had no further edit. */
-    private boolean isStill(Tab tab, RemoteTab waiting) {
-        return all().contains(tab) && state(tab).showing(waiting.access()).equals(waiting);
-    }
-
-    /** Decides about the tabs of a deleted connection when its name returns, by an undo, a save or an import. */
-    private void linkNamesakes(List<Connection> before, List<Connection> after) {
-        for (Tab tab : all()) {
-            RemoteTab state = state(tab);
-            Optional<Connection> namesake = OpenCluster.find(state.name(), after);
-            if (namesake.isEmpty() || OpenCluster.find(state.name(), before).isPresent()) {
-                continue;
-            }
-            if (OpenCluster.link(state.asConnection(), after) instanceof OpenCluster.Saved) {
-                follow(tab, namesake.get(), namesake.get());
-            } else {
-                set(tab, state.unsaved());
-            }
-        }
+    boolean isStill(Tab tab, RemoteTab waiting) {
+        return all().contains(tab) && state(tab).isUneditedSince(waiting);
     }
 
     /** Names the user too, if the tab shows a saved connection's cluster as someone else. */
@@ -334,7 +253,7 @@ final class RemoteTabs {
     }
 
     /** Applies the state. That locks a read-only tab again in which changes were allowed. */
-    private void set(Tab tab, RemoteTab state) {
+    void set(Tab tab, RemoteTab state) {
         if (!state.access().cautions().equals(pages(tab).access().cautions())) {
             markIfProduction(state.access());
         }
@@ -351,6 +270,11 @@ final class RemoteTabs {
         }
     }
 
+    /** The connection of the selected tab; empty on Home. */
+    Optional<ConnectionSettings> selected() {
+        return tabs.selected().map(ClusterPages::access);
+    }
+
     OpenCluster stored(Tab tab) {
         return state(tab).stored(settingsStore.connectionsProperty().get());
     }
@@ -361,15 +285,15 @@ final class RemoteTabs {
                 .toList();
     }
 
-    private List<Tab> named(String name) {
+    List<Tab> named(String name) {
         return all().stream().filter(tab -> state(tab).name().equals(name)).toList();
     }
 
-    private static RemoteTab state(Tab tab) {
+    static RemoteTab state(Tab tab) {
         return ClusterTabs.remote(tab).orElseThrow();
     }
 
-    private static ClusterPages pages(Tab tab) {
+    static ClusterPages pages(Tab tab) {
         return ClusterTabs.pages(tab).orElseThrow();
     }
 }

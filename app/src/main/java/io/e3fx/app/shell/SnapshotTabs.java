@@ -9,18 +9,24 @@ import io.e3fx.launcher.recovery.Backup;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.stage.Window;
 
 /** Opens snapshots, members' databases and data directories in read-only tabs. Confined to the FX thread. */
-record SnapshotTabs(MainWindow window, LocalCommands local, SettingsStore settingsStore, PageContext context) {
+record SnapshotTabs(
+        Window window,
+        ClusterTabs tabs,
+        PageFactory factory,
+        LocalCommands local,
+        SettingsStore settingsStore,
+        PageContext context) {
 
     void open(Path file, long revision) {
-        dialog(revision, settingsStore.separator(), _ -> window.focusPage()).open(file);
+        dialog(revision, settingsStore.separator(), _ -> tabs.focusPage()).open(file);
     }
 
     /** Asks for a file, and opens it. */
     void choose() {
-        dialog(Backup.NEWEST, settingsStore.separator(), _ -> window.focusPage())
-                .show();
+        dialog(Backup.NEWEST, settingsStore.separator(), _ -> tabs.focusPage()).show();
     }
 
     /** Asks for a file from which to restore the cluster's keys. */
@@ -35,9 +41,9 @@ record SnapshotTabs(MainWindow window, LocalCommands local, SettingsStore settin
     private OpenSnapshotDialog dialog(long revision, char separator, Consumer<ShownCluster> opened) {
         Consumer<Path> startCopy = file -> local.create(Optional.of(file), Backup.NEWEST);
         return new OpenSnapshotDialog(
-                window.window(), revision, separator, context.background(), context.texts(), startCopy, snapshot -> {
-                    ClusterPages pages = window.pages(snapshot);
-                    window.tabs().openSnapshot(snapshot.summary(), pages);
+                window, revision, separator, context.background(), context.texts(), startCopy, snapshot -> {
+                    ClusterPages pages = factory.create(snapshot);
+                    tabs.openSnapshot(snapshot.summary(), pages);
                     opened.accept(pages.shown().cluster());
                 });
     }

@@ -36,11 +36,11 @@ final class StoredTabs {
     private final List<Reopening> unfinished = new ArrayList<>();
     private boolean isClosed;
 
-    StoredTabs(MainWindow window, RemoteTabs remoteTabs, SettingsStore settingsStore) {
-        this.tabs = window.tabs();
+    StoredTabs(ClusterTabs tabs, TabRequests requests, RemoteTabs remoteTabs, SettingsStore settingsStore) {
+        this.tabs = tabs;
         this.remoteTabs = remoteTabs;
         this.settingsStore = settingsStore;
-        isAwaited = window.requests().startAtLaunch();
+        isAwaited = requests.startAtLaunch();
         previous = settingsStore.settings().clusters().open();
         String stored = settingsStore.settings().selectedTab();
         lastUsed = stored.isEmpty() && !previous.isEmpty() ? REMOTE + (previous.size() - 1) : stored;

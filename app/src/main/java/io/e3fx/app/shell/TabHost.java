@@ -26,24 +26,30 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Tab;
+import javafx.stage.Window;
 
 /** The window's services for the pages of one tab. Confined to the FX thread. */
 final class TabHost extends WindowMessages implements PagesHost {
 
     /** The parts of the window that all tabs use. */
     record Shared(
+            Window window,
+            ClusterTabs tabs,
+            PageFactory factory,
             Toasts toasts,
             StatusLine statusLine,
             TreeClipboard clipboard,
             RemoteTabs remoteTabs,
+            ConnectionEdits edits,
             SnapshotTabs snapshots,
-            LocalCommands local) {}
+            LocalCommands local,
+            Supplier<List<MemberLayout>> localMembers) {}
 
-    private final MainWindow main;
     private final ClusterTabs tabs;
     private final Shared shared;
     private final SettingsStore settingsStore;
@@ -51,10 +57,9 @@ final class TabHost extends WindowMessages implements PagesHost {
     private Optional<Tab> ownTab = Optional.empty();
     private String ownTitle = "";
 
-    TabHost(MainWindow main, Shared shared, SettingsStore settingsStore, PageContext context) {
-        super(main.window(), shared.toasts(), context.texts());
-        this.main = main;
-        this.tabs = main.tabs();
+    TabHost(Shared shared, SettingsStore settingsStore, PageContext context) {
+        super(shared.window(), shared.toasts(), context.texts());
+        this.tabs = shared.tabs();
         this.shared = shared;
         this.settingsStore = settingsStore;
         this.context = context;
@@ -99,12 +104,12 @@ final class TabHost extends WindowMessages implements PagesHost {
 
     @Override
     public List<ShownCluster> clusters() {
-        return main.clusters();
+        return tabs.clusters();
     }
 
     @Override
     public void editConnection(ShownCluster page) {
-        tabs.tabOf(page).ifPresent(shared.remoteTabs()::edit);
+        tabs.tabOf(page).ifPresent(shared.edits()::edit);
     }
 
     @Override
@@ -139,7 +144,7 @@ final class TabHost extends WindowMessages implements PagesHost {
         tabs.tabOf(page).ifPresent(tab -> {
             MemberActions actions = workspaceOf(page).orElseThrow().cluster().memberActions();
             shared.remoteTabs().switching(tab, access);
-            tabs.renew(tab, access, () -> main.pages(access, actions));
+            tabs.renew(tab, access, () -> shared.factory().create(access, actions));
         });
     }
 
@@ -149,7 +154,7 @@ final class TabHost extends WindowMessages implements PagesHost {
         pages.show(apiOf(page.cluster()).other());
         settingsStore.rememberKeyspace(pages.access());
         if (tabs.selected().equals(Optional.of(pages))) {
-            main.focusPage();
+            tabs.focusPage();
         }
         return pages.shown();
     }
@@ -164,7 +169,7 @@ final class TabHost extends WindowMessages implements PagesHost {
 
     @Override
     public List<MemberLayout> localMembers() {
-        return main.localMembers();
+        return shared.localMembers().get();
     }
 
     @Override
@@ -247,9 +252,9 @@ final class TabHost extends WindowMessages implements PagesHost {
         }
         Dialogs.afterLastCloses(window(), context.background().mailbox(), () -> {
             if (destination.startedTaskCount() == tasksBefore
-                    && main.workspace().equals(Optional.of(destination))) {
+                    && tabs.workspace().equals(Optional.of(destination))) {
                 goBack.run();
-                main.focusPage();
+                tabs.focusPage();
             }
         });
     }

@@ -170,7 +170,7 @@ class AvailabilityWindowTest extends KitWindow {
         driver.advance(Duration.ofSeconds(2));
         cluster.commit(new V3Request.Disarm(cluster.member("m1").id().value(), Alarm.Kind.NOSPACE));
 
-        driver.choose(AppCommand.COPY_TO_OTHER_API);
+        driver.copyToOtherApi();
         driver.click("#dialog-action");
 
         driver.expect("the copy", () -> get("/old").equals("1"));

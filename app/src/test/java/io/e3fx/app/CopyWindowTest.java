@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.testkit.TestCluster;
 import java.time.Duration;
 import java.util.List;
 import javafx.geometry.Point2D;
@@ -122,7 +124,7 @@ class CopyWindowTest extends KitWindow {
         driver.advance(Duration.ofSeconds(2));
         driver.press(KeyCode.DOWN);
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
-        driver.choose(AppCommand.COPY_TO_OTHER_API);
+        driver.copyToOtherApi();
         driver.click("#dialog-action");
         assertThat(v2Keys())
                 .contains("\"/live/limit\"", "\"/saved/deep/limit\"")
@@ -130,10 +132,42 @@ class CopyWindowTest extends KitWindow {
     }
 
     @Test
+    void previewOfACopyCanGoOnToAnotherDestination() {
+        TestCluster other = cluster;
+        connect();
+        driver.choose(AppCommand.PRODUCTION);
+        Workspace production = driver.workspace();
+        cluster = kit.cluster();
+        put("/mine/a", "1");
+        connect();
+        Workspace staging = driver.workspace();
+        driver.reveal("/mine/a");
+        driver.choose(AppCommand.COPY_TO);
+        driver.press(KeyCode.ENTER);
+        driver.expect("the own cluster at first", () -> driver.showsPartly("source and destination are the same"));
+        driver.click("#dialog-cancel");
+
+        driver.copyToOtherCluster();
+        driver.expect("the preview", () -> driver.shows("Copy 1 key") && driver.isUsable("#production-line"));
+        assertThat(driver.workspace()).isSameAs(production);
+        driver.enter("#transfer-place", "/mine/b");
+        driver.selectOtherCluster();
+        assertThat(driver.isUsable("#production-line")).isFalse();
+        assertThat(driver.shows("Copy 1 key")).isFalse();
+        driver.click("Continue");
+        driver.click("Copy 1 key");
+
+        driver.expect("the copy", () -> get("/mine/b").equals("1"));
+        assertThat(driver.workspace()).isSameAs(staging);
+        assertThat(other.value("/mine/a")).isEmpty();
+        assertThat(other.value("/mine/b")).isEmpty();
+    }
+
+    @Test
     void copiesTheRoot() {
         connect();
         driver.reveal("/");
-        driver.choose(AppCommand.COPY_TO_OTHER_API);
+        driver.copyToOtherApi();
         driver.expect("the scope", () -> driver.shows("All keys in the keyspace."));
         driver.click("#dialog-action");
         assertThat(v2Keys()).contains("\"/live/limit\"", "\"/saved/note\"");
@@ -147,12 +181,14 @@ class CopyWindowTest extends KitWindow {
         driver.press(KeyCode.HOME);
         cluster.delete("/live/limit");
         driver.settle();
-        for (AppCommand command : List.of(AppCommand.EXPORT, AppCommand.COMPARE_WITH, AppCommand.COPY_TO_OTHER_API)) {
+        for (AppCommand command : List.of(AppCommand.EXPORT, AppCommand.COMPARE_WITH)) {
             driver.choose(command);
             String count = command.equals(AppCommand.COMPARE_WITH) ? " It has 1 key." : "";
             driver.expect("the scope of " + command, () -> driver.shows("All keys in /live." + count));
             driver.click("#dialog-cancel");
         }
+        driver.copyToOtherApi();
+        driver.expect("the scope of the copy", () -> driver.shows("All keys in /live."));
     }
 
     @Test

@@ -1,6 +1,8 @@
 package io.e3fx.app;
 
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CopyDestination;
+import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.shell.workspace.ClusterPages;
 import io.e3fx.app.shell.workspace.PagesHost;
@@ -20,6 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javafx.scene.Node;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
@@ -230,6 +233,39 @@ abstract class Driver {
     /** Selects a command in the menu bar. */
     void choose(AppCommand command) {
         robot.interact(menuItem(command)::fire);
+    }
+
+    /** Previews a copy of the selection to the first cluster that is not the selected tab's. */
+    void copyToOtherCluster() {
+        choose(AppCommand.COPY_TO);
+        selectOtherCluster();
+        click("#dialog-action");
+    }
+
+    void selectOtherCluster() {
+        ShownCluster own = workspace().cluster();
+        robot.interact(() -> {
+            ComboBox<CopyDestination> clusters =
+                    robot.lookup("#destination-cluster").queryComboBox();
+            clusters.setValue(clusters.getItems().stream()
+                    .filter(each -> !each.tab().equals(own))
+                    .findFirst()
+                    .orElseThrow());
+        });
+    }
+
+    /** Previews a copy of the selection to the cluster's other API. */
+    void copyToOtherApi() {
+        choose(AppCommand.COPY_TO);
+        selectOtherApi();
+        click("#dialog-action");
+    }
+
+    void selectOtherApi() {
+        robot.interact(() -> {
+            ComboBox<?> apis = robot.lookup("#destination-api").queryComboBox();
+            apis.getSelectionModel().select(1 - apis.getSelectionModel().getSelectedIndex());
+        });
     }
 
     FxRobot robot() {

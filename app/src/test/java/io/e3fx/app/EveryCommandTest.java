@@ -74,8 +74,7 @@ class EveryCommandTest extends KitWindow {
                     .as("the dialogs for %s", selection)
                     .containsAll(
                             selection.isPresent()
-                                    ? labels(
-                                            AppCommand.DELETE, AppCommand.COPY_TO_CLUSTER, AppCommand.COPY_TO_OTHER_API)
+                                    ? labels(AppCommand.DELETE, AppCommand.COPY_TO)
                                     : labels(AppCommand.NEW_KEY, AppCommand.WRITE));
             assertThat(cancelled.containsAll(labels(AppCommand.TTL)))
                     .as("Set TTL for %s", selection)

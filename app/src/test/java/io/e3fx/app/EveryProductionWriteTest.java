@@ -108,7 +108,7 @@ class EveryProductionWriteTest extends KitWindow {
         command(AppCommand.COPY_TO, TYPED_WORD);
         driver.reveal("/u");
         inputs.put("#transfer-place", "/v");
-        command(AppCommand.MOVE_TO, TYPED_WORD);
+        command(AppCommand.RENAME, TYPED_WORD);
         driver.reveal("/v");
         command(AppCommand.DELETE, TYPED_WORD);
         command(ChangesTool.UNDO, TYPED_WORD);
@@ -179,7 +179,7 @@ class EveryProductionWriteTest extends KitWindow {
 
     private void changeV2Keys() {
         driver.reveal("/v");
-        command(AppCommand.COPY_TO_OTHER_API, TYPED_WORD);
+        action("a copy to v2", TYPED_WORD, driver::copyToOtherApi);
         inputs.put("#new-path", "/queue");
         command(AppCommand.NEW_DIRECTORY, ASKED);
         command(AppCommand.NEW_IN_ORDER, ASKED);

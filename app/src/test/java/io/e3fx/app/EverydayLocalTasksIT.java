@@ -84,9 +84,8 @@ class EverydayLocalTasksIT {
 
         driver.reveal("/greeting");
         driver.await("the value", () -> driver.value().equals("good-morning"));
-        driver.choose(AppCommand.COPY_TO_CLUSTER);
-        driver.click("#dialog-action");
-        driver.await("the preview", () -> driver.shows("Copy to default (local) v2"));
+        driver.copyToOtherCluster();
+        driver.await("the preview", () -> driver.shows("The selected key.") && driver.isLive(ApiVersion.V2));
         confirm();
         driver.awaitCluster(
                 "the key is back", () -> driver.get(greeting("default")).contains("good-morning"));

@@ -202,7 +202,7 @@ class FindWindowTest extends KitWindow {
     @Test
     void movingPartialSearchResultsLeavesTheirChildKeys() {
         selectInPartialScan(3);
-        driver.choose(AppCommand.MOVE_TO);
+        driver.choose(AppCommand.RENAME);
         driver.enter("#transfer-place", "/to");
         confirm();
         confirm();
@@ -272,7 +272,7 @@ class FindWindowTest extends KitWindow {
         cluster = kit.cluster();
         connect();
         selectInPartialScan(3);
-        driver.choose(AppCommand.COPY_TO_CLUSTER);
+        driver.copyToOtherCluster();
         confirm();
         assertThat(other.value("/p/b")).contains("own");
         assertThat(other.value("/p/b/below")).isEmpty();

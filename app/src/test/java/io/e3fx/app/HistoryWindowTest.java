@@ -246,8 +246,7 @@ class HistoryWindowTest extends KitWindow {
         cluster = kit.cluster();
         connect();
 
-        for (AppCommand command :
-                List.of(AppCommand.COPY_TO_CLUSTER, AppCommand.COPY_TO_OTHER_API, AppCommand.COMPARE_WITH)) {
+        for (AppCommand command : List.of(AppCommand.COPY_TO, AppCommand.COMPARE_WITH)) {
             driver.robot().interact(() -> past.run(command));
             driver.settle();
             assertThat(Screenshots.windows()).hasSize(1);

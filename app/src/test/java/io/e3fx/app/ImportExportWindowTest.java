@@ -402,7 +402,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect("the directory", () -> driver.isInTree("/app"));
         driver.reveal("/app");
         driver.expect("the key is selected", () -> driver.isInTree("/app/a"));
-        run(AppCommand.COPY_TO_CLUSTER);
+        driver.copyToOtherCluster();
         driver.expect("the plan for the target cluster", () -> driver.showsPartly("Copy 1 key"));
         driver.click("#dialog-action");
         assertThat(other.http("GET", "/v2/keys/app/a", "")).contains("\"value\":\"1\"");

@@ -114,9 +114,8 @@ class LocalControlsTest extends KitWindow {
         open(ConnectionSettings.of(source.endpoints()).with(ApiVersion.V2));
         driver.reveal("/k");
 
-        driver.choose(AppCommand.COPY_TO_CLUSTER);
-        driver.click("#dialog-action");
-        driver.expect("the preview", () -> driver.shows("Copy to default (local) v2"));
+        driver.copyToOtherCluster();
+        driver.expect("the preview", () -> driver.shows("Copy 1 key") && driver.shows("default (local)"));
         driver.click("#dialog-action");
 
         driver.expect("the copy", () -> driver.isLive(ApiVersion.V2) && driver.isInTree("/k"));

@@ -111,7 +111,7 @@ class ModifiedKeysWindowTest extends KitWindow {
     @EnumSource
     void moveDeselectsAModifiedKey(ApiVersion version) {
         selectFailedJobs(version);
-        driver.choose(AppCommand.MOVE_TO);
+        driver.choose(AppCommand.RENAME);
         write("/jobs/1", "running");
         driver.enter("#transfer-place", "/to");
         confirm();
@@ -148,7 +148,7 @@ class ModifiedKeysWindowTest extends KitWindow {
         assertThat(cluster.traffic().takeRequests().size()).isLessThan(100);
         driver.click("#dialog-cancel");
 
-        driver.choose(AppCommand.MOVE_TO);
+        driver.choose(AppCommand.RENAME);
         driver.enter("#transfer-place", "/to");
         confirm();
         assertThat(cluster.traffic().takeRequests().size()).isLessThan(200);

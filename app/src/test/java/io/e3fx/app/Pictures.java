@@ -493,7 +493,7 @@ class Pictures {
         run(AppCommand.LOAD_SAMPLES);
         driver.await("the samples", START, () -> driver.isInTree("/leases"));
         show("/config");
-        run(AppCommand.COPY_TO_CLUSTER);
+        driver.copyToOtherCluster();
         driver.await("the plan", () -> driver.isUsable("#transfer-place"));
         picture("copy-to-cluster");
         hideDialog();

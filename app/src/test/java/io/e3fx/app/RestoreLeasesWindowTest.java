@@ -219,7 +219,7 @@ class RestoreLeasesWindowTest extends KitWindow {
         driver.expect("the snapshot", () -> driver.workspace().isSnapshot());
         driver.reveal("/svc");
 
-        driver.choose(AppCommand.COPY_TO_CLUSTER);
+        driver.copyToOtherCluster();
 
         driver.expect("the plan", () -> driver.showsPartly("New lease, 1 h: its lease is gone"));
         driver.click("#dialog-action");

@@ -72,20 +72,19 @@ class SafeDefaultsWindowTest extends KitWindow {
                         "apply differences to " + wiring.window().title(source.cluster())));
         driver.click("#dialog-cancel");
 
-        driver.choose(AppCommand.COPY_TO_OTHER_API);
+        driver.copyToOtherApi();
         driver.click("#dialog-cancel");
         assertThat(driver.workspace()).isSameAs(source);
 
-        driver.choose(AppCommand.COPY_TO_CLUSTER);
-        driver.expect(
-                "the title", () -> driver.shows("Copy to " + wiring.window().title(destination.cluster())));
+        driver.copyToOtherCluster();
+        driver.expect("the preview", () -> driver.shows("Copy 1 key"));
         assertThat(driver.isUsable("#production-line")).isTrue();
         assertThat(driver.workspace()).as("during the production confirmation").isSameAs(destination);
         driver.click("#dialog-cancel");
         assertThat(driver.workspace()).isSameAs(source);
         assertThat(production.entries()).isEmpty();
 
-        driver.choose(AppCommand.COPY_TO_OTHER_API);
+        driver.copyToOtherApi();
         driver.click("#dialog-action");
         driver.expect("the copy", () -> driver.isLive(ApiVersion.V2) && driver.isInTree("/a"));
     }

@@ -44,7 +44,7 @@ class SelectionModelTest extends KitWindow {
     private static final Pattern NAME = Pattern.compile("dir\\d|key\\d\\d");
 
     private static final List<AppCommand> WRITES =
-            List.of(AppCommand.DELETE, AppCommand.MOVE_TO, AppCommand.COPY_TO, AppCommand.TTL);
+            List.of(AppCommand.DELETE, AppCommand.RENAME, AppCommand.DUPLICATE, AppCommand.TTL);
 
     private enum Step {
         CLICK,

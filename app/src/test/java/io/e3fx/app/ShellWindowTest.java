@@ -118,7 +118,6 @@ class ShellWindowTest extends KitWindow {
             AppCommand.SAVE,
             AppCommand.FORMAT,
             AppCommand.FIT_COLUMNS,
-            AppCommand.COPY_TO_CLUSTER,
             ChangesTool.UNDO
         };
         assertThat(enabled(all)).containsExactly(AppCommand.FIT_COLUMNS);

@@ -460,7 +460,7 @@ class V3WindowTest extends KitWindow {
         cluster.http("PUT", "/v2/keys/old/in/b", "value=2&ttl=500");
         openPage(ApiVersion.V2);
         driver.expect("the directory", () -> driver.shows("/old") && driver.isUsable("#api-v3"));
-        driver.robot().interact(() -> driver.workspace().run(AppCommand.COPY_TO_OTHER_API));
+        driver.copyToOtherApi();
         driver.expect("the plan", () -> driver.showsPartly("Copy 2 keys"));
         driver.click("#dialog-action");
         driver.expect(

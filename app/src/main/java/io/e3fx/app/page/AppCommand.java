@@ -8,11 +8,11 @@ import static io.e3fx.app.page.Needs.Condition.EXPIRABLE;
 import static io.e3fx.app.page.Needs.Condition.IN_ORDER_KEYS;
 import static io.e3fx.app.page.Needs.Condition.KEYS_SHOWN;
 import static io.e3fx.app.page.Needs.Condition.LIVE;
+import static io.e3fx.app.page.Needs.Condition.LIVE_TAB;
 import static io.e3fx.app.page.Needs.Condition.LOADED_EDITOR;
 import static io.e3fx.app.page.Needs.Condition.LOADED_KEY;
 import static io.e3fx.app.page.Needs.Condition.LOCAL_OR_EMPTY;
 import static io.e3fx.app.page.Needs.Condition.NO_DRAFT;
-import static io.e3fx.app.page.Needs.Condition.OTHER_CLUSTER;
 import static io.e3fx.app.page.Needs.Condition.OTHER_KEY_TAB;
 import static io.e3fx.app.page.Needs.Condition.SELECTED_KEYS;
 import static io.e3fx.app.page.Needs.Condition.SELECTED_PATH;
@@ -203,14 +203,8 @@ public record AppCommand(
             .asToggle();
     public static final AppCommand RENAME = new AppCommand(
             "rename", "Shift+F6", Place.PAGE, Needs.of(Need.PUT, Target.SELECTION, KEYS_SHOWN, SELECTED_KEYS));
-    public static final AppCommand MOVE_TO =
-            new AppCommand("moveTo", Place.PAGE, Needs.of(Need.PUT, Target.SELECTION, KEYS_SHOWN, SELECTED_KEYS));
     public static final AppCommand COPY_TO =
-            new AppCommand("copyTo", Place.PAGE, Needs.of(Need.PUT, Target.ANYWHERE, KEYS_SHOWN, SELECTED_KEYS));
-    public static final AppCommand COPY_TO_OTHER_API =
-            new AppCommand("copyToOtherApi", Place.PAGE, Needs.of(Need.READ, BOTH_APIS, CURRENT_REVISION, KEYS_SHOWN));
-    public static final AppCommand COPY_TO_CLUSTER = new AppCommand(
-            "copyToCluster", Place.PAGE, Needs.of(Need.READ, OTHER_CLUSTER, CURRENT_REVISION, KEYS_SHOWN));
+            new AppCommand("copyTo", Place.PAGE, Needs.of(Need.READ, LIVE_TAB, CURRENT_REVISION, KEYS_SHOWN));
     public static final AppCommand DUPLICATE = new AppCommand(
             "duplicate",
             Icon.COPY,
@@ -277,6 +271,11 @@ public record AppCommand(
     /** The bundle key of the label. */
     public String textKey() {
         return "menu." + name;
+    }
+
+    /** The bundle key of the labels of the commands that were merged into this one, separated by {@code |}. It is optional. */
+    public String formerNamesKey() {
+        return textKey() + ".formerly";
     }
 
     /** Whether the command is available only while a cluster is shown. */

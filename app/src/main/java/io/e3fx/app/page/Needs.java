@@ -24,8 +24,8 @@ public record Needs(
         BOTH_APIS,
         IN_ORDER_KEYS,
         LOCAL_OR_EMPTY,
-        /** Another tab shows a live cluster. */
-        OTHER_CLUSTER,
+        /** This tab or another shows a live cluster. */
+        LIVE_TAB,
         CURRENT_REVISION,
         /** The Keys page is shown, so the user can see the selection. */
         KEYS_SHOWN,

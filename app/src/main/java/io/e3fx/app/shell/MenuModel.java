@@ -241,13 +241,6 @@ final class MenuModel {
                 items(AppCommand.COMPARE),
                 items(AppCommand.FORMAT, AppCommand.MINIFY),
                 items(AppCommand.WRITE));
-        Menu transfer = menu(
-                "transfer",
-                items(
-                        AppCommand.MOVE_TO,
-                        AppCommand.COPY_TO,
-                        AppCommand.COPY_TO_OTHER_API,
-                        AppCommand.COPY_TO_CLUSTER));
         Menu history = menu(
                 "past",
                 items(AppCommand.HISTORY, AppCommand.DELETED),
@@ -266,7 +259,12 @@ final class MenuModel {
                         item(AppCommand.REVERT),
                         item(AppCommand.SAVE_VALUE),
                         value),
-                List.of(item(AppCommand.RENAME), item(AppCommand.DUPLICATE), item(AppCommand.TTL), transfer, history),
+                List.of(
+                        item(AppCommand.RENAME),
+                        item(AppCommand.DUPLICATE),
+                        item(AppCommand.COPY_TO),
+                        item(AppCommand.TTL),
+                        history),
                 items(Place.MARK),
                 items(AppCommand.DELETE));
     }

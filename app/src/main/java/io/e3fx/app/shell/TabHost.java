@@ -2,6 +2,7 @@ package io.e3fx.app.shell;
 
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CopyDestination;
 import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Notice;
 import io.e3fx.app.page.PageContext;
@@ -23,6 +24,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -214,7 +216,7 @@ final class TabHost extends WindowMessages implements PagesHost {
     @Override
     public void onOtherCluster(Workspace page, Consumer<Workspace> action) {
         List<Workspace> others = tabs.all().stream()
-                .flatMap(pages -> pages.destinationsFor(page).stream())
+                .map(ClusterPages::shown)
                 .filter(other -> !other.equals(page) && !other.isSnapshot() && !other.isCovered())
                 .toList();
         Consumer<Workspace> shown = other -> {
@@ -228,18 +230,56 @@ final class TabHost extends WindowMessages implements PagesHost {
             List<ShownCluster> clusters =
                     others.stream().<ShownCluster>map(Workspace::cluster).toList();
             ComboBox<ShownCluster> choice =
-                    new Controls(page.texts(), "copyToCluster").choice("cluster", clusters, this::title);
+                    new Controls(page.texts(), "restoreTo").choice("cluster", clusters, this::title);
             choice.setId("other-cluster");
-            new Form(window(), Icon.COPY, page.texts(), "copyToCluster")
+            new Form(window(), Icon.COPY, page.texts(), "restoreTo")
                     .input(choice.getAccessibleText(), choice)
                     .confirm(() -> shown.accept(others.get(clusters.indexOf(choice.getValue()))));
         }
     }
 
     @Override
-    public void onOtherApi(Workspace page, Consumer<Workspace> action) {
-        Workspace other = showOtherApi(page);
-        preview(other, action, () -> showOtherApi(other));
+    public List<CopyDestination> copyDestinations(Workspace source) {
+        List<CopyDestination> all = new ArrayList<>();
+        for (ClusterPages pages : tabs.all()) {
+            Workspace shown = pages.shown();
+            if (!shown.isSnapshot() && !shown.isCovered()) {
+                String name = tabs.tabOf(shown.cluster()).orElseThrow().getText();
+                for (ApiVersion api : pages.apisFor(source)) {
+                    all.add(new CopyDestination(
+                            shown.cluster(),
+                            name,
+                            api.toString(),
+                            pages.access().with(api)));
+                }
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public void onDestination(Workspace page, CopyDestination destination, Consumer<Workspace> action) {
+        pagesOf(destination.tab()).ifPresent(pages -> {
+            if (pages.access().api() != destination.access().api()) {
+                showOtherApi(pages.shown());
+                pages.forgetAlarms();
+            }
+            tabs.show(pages.shown().cluster());
+            preview(pages.shown(), action, () -> {
+                if (destination.access().api() != apiOf(destination.tab())) {
+                    showOtherApi(pages.shown());
+                }
+                showAgain(page);
+            });
+        });
+    }
+
+    private void showAgain(Workspace page) {
+        pagesOf(page.cluster())
+                .map(ClusterPages::shown)
+                .filter(shown -> !shown.equals(page))
+                .ifPresent(this::showOtherApi);
+        tabs.show(page.cluster());
     }
 
     /** Opens a preview, and goes back if it or a later confirmation is closed without starting a task. */

@@ -91,7 +91,7 @@ public final class Texts implements Messages {
         return bundle.getLocale().getLanguage().equals("zh");
     }
 
-    boolean has(String name) {
+    public boolean has(String name) {
         return bundles.stream().anyMatch(each -> each.containsKey(name));
     }
 

@@ -3,11 +3,20 @@ package io.e3fx.app.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.PaletteAction;
+import io.e3fx.app.shell.workspace.MenuItems;
+import io.e3fx.app.ui.Texts;
 import java.util.List;
+import java.util.Locale;
+import java.util.ResourceBundle;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PaletteEntryTest {
 
@@ -53,6 +62,31 @@ class PaletteEntryTest {
         assertThat(PaletteEntry.matching(entries, "kill etcd2"))
                 .extracting(PaletteEntry::title)
                 .containsExactly("etcd2: Kill");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "en, move to, rename",
+        "en, Copy to another cluster…, copyTo",
+        "en, other api, copyTo",
+        "zh-Hans, 移动到, rename",
+        "zh-Hans, 复制到其他集群, copyTo",
+        "zh-Hans, 复制到另一个 API, copyTo"
+    })
+    void findsAMergedCommandByItsFormerName(String language, String typed, String command) {
+        Texts texts = new Texts(ResourceBundle.getBundle("io.e3fx.app.messages", Locale.forLanguageTag(language)));
+        CommandTable table = new CommandTable();
+        MenuItems items = new MenuItems(texts, table);
+        Menu menu = new Menu("Menu");
+        for (String name : List.of("duplicate", command)) {
+            AppCommand each = new AppCommand(name, AppCommand.Place.PAGE, Needs.NO_DIALOG);
+            table.on(each, () -> {});
+            menu.getItems().add(items.item(each));
+        }
+
+        assertThat(PaletteEntry.matching(PaletteEntry.of(List.of(menu), List.of()), typed))
+                .extracting(PaletteEntry::title)
+                .containsExactly(texts.get("menu." + command));
     }
 
     private static List<String> titles(String typed) {

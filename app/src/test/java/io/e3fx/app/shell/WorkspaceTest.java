@@ -11,6 +11,7 @@ import io.e3fx.app.local.experiments.ExperimentsTool;
 import io.e3fx.app.local.logs.LogsTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.CopyDestination;
 import io.e3fx.app.page.Drawer;
 import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Notice;
@@ -279,7 +280,12 @@ class WorkspaceTest {
         }
 
         @Override
-        public void onOtherApi(Workspace page, Consumer<Workspace> action) {}
+        public List<CopyDestination> copyDestinations(Workspace source) {
+            return List.of();
+        }
+
+        @Override
+        public void onDestination(Workspace page, CopyDestination destination, Consumer<Workspace> action) {}
 
         @Override
         public Ownership ownership(ShownCluster cluster) {

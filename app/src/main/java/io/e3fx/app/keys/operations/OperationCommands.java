@@ -8,6 +8,7 @@ import io.e3fx.app.keys.undo.UndoViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.CopyDestination;
 import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
@@ -92,9 +93,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     public void register(CommandTable table) {
-        table.on(AppCommand.RENAME, () -> askDestination(cluster.selection(), Activity.MOVE))
-                .on(AppCommand.MOVE_TO, () -> askDestination(cluster.selection(), Activity.MOVE))
-                .on(AppCommand.COPY_TO, () -> askDestination(cluster.selection(), Activity.COPY))
+        table.on(AppCommand.RENAME, () -> rename(cluster.selection()))
                 .on(AppCommand.DUPLICATE, () -> duplicate(cluster.selection()))
                 .on(AppCommand.TTL, () -> ttls.ask(cluster.selection()))
                 .on(AppCommand.WRITE, this::write)
@@ -296,13 +295,13 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
     }
 
-    private void askDestination(SelectedKeys seen, Activity activity) {
+    private void rename(SelectedKeys seen) {
         List<TreePath> sources = withoutRoot(seen.paths());
         if (!sources.isEmpty()) {
             TreePath place = sources.size() == 1
                     ? sources.getFirst()
                     : sources.getFirst().asPlainPath().parent();
-            showTransferDialog(seen, new TransferDialog.Request(activity, sources, place, false));
+            showTransferDialog(seen, new TransferDialog.Request(Activity.MOVE, sources, place, false));
         }
     }
 
@@ -321,35 +320,51 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         new WriteDialog(page, path, shown, access, deletes::ask).show();
     }
 
-    /** Asks where to copy keys from another cluster, or from this cluster's other API. */
-    public void copyFrom(KeyScope scope) {
-        List<TreePath> sources = scope.paths();
-        TreePath first = sources.getFirst().asPlainPath();
-        KeyAccess source = scope.selection().committedKeys();
-        boolean isOneKey = sources.size() == 1 && !scope.isDirectory();
-        showTransferDialog(
+    /**
+     * Asks where to copy keys, which may come from any tab.
+     *
+     * @param typed the path that the user has entered for this page, if another page has handed the copy over
+     */
+    public void copyTo(KeyScope scope, DestinationFields.Choices choices, Optional<String> typed) {
+        ShownCluster from = scope.selection().cluster();
+        TreePath samePlace =
+                scope.paths().size() == 1 ? scope.paths().getFirst().asPlainPath() : scope.directory();
+        Function<CopyDestination, String> suggestion = destination ->
+                Transfer.samePath(samePlace, destination.access().separator()).toString();
+        boolean isOwn = from.equals(cluster);
+        TransferDialog dialog = transferDialog(
                 new TransferDialog.Request(
                         Activity.COPY,
-                        copyKind(scope.selection().cluster().session(), cluster.session()),
-                        sources,
-                        Transfer.samePath(
-                                isOneKey ? first : scope.directory(),
-                                connection().separator()),
-                        true,
-                        Optional.of(host.title(cluster)),
-                        false),
-                new TransferDialog.PlanSource() {
-                    @Override
-                    public Plan plan(Transfer transfer, Consumer<ReadProgress> progress)
-                            throws EtcdException, InterruptedException {
-                        return planner.withProgress(progress).plan(source, transfer);
-                    }
+                        isOwn ? Plan.Kind.COPY : copyKind(from.session(), cluster.session()),
+                        scope.paths(),
+                        typed.map(connection()::path)
+                                .orElseGet(() -> Transfer.samePath(
+                                        samePlace, choices.initial().access().separator())),
+                        typed.isPresent(),
+                        isOwn ? Optional.empty() : Optional.of(host.title(cluster)),
+                        TransferDialog.Command.COPY_TO),
+                isOwn ? markingChanges(scope.selection()) : readingFrom(scope));
+        dialog.offer(
+                new DestinationFields(choices, context.texts()),
+                page.availability().denial(Need.PUT),
+                suggestion);
+        dialog.show();
+    }
 
-                    @Override
-                    public String note(Plan plan, Texts messages) {
-                        return scope.describe(messages);
-                    }
-                });
+    private TransferDialog.PlanSource readingFrom(KeyScope scope) {
+        KeyAccess source = scope.selection().committedKeys();
+        return new TransferDialog.PlanSource() {
+            @Override
+            public Plan plan(Transfer transfer, Consumer<ReadProgress> progress)
+                    throws EtcdException, InterruptedException {
+                return planner.withProgress(progress).plan(source, transfer);
+            }
+
+            @Override
+            public String note(Plan plan, Texts messages) {
+                return scope.describe(messages);
+            }
+        };
     }
 
     /** Previews a paste into a directory. The keys may come from any tab. */
@@ -370,7 +385,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         copied.selection().cluster().equals(cluster)
                                 ? Optional.empty()
                                 : Optional.of(host.title(cluster)),
-                        false),
+                        TransferDialog.Command.OTHER),
                 paste);
     }
 
@@ -399,18 +414,21 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     private void showTransferDialog(SelectedKeys seen, TransferDialog.Request request) {
-        ShownRevisions shown = ShownRevisions.of(seen.modRevisions());
-
-        showTransferDialog(
-                request,
-                (transfer, progress) ->
-                        shown.mark(planner.withProgress(progress).plan(transfer)));
+        showTransferDialog(request, markingChanges(seen));
     }
 
-    private void showTransferDialog(TransferDialog.Request request, TransferDialog.PlanSource importPlanner) {
-        if (!page.safeguard().allows(Need.PUT)) {
-            return;
+    private TransferDialog.PlanSource markingChanges(SelectedKeys seen) {
+        ShownRevisions shown = ShownRevisions.of(seen.modRevisions());
+        return (transfer, progress) -> shown.mark(planner.withProgress(progress).plan(transfer));
+    }
+
+    private void showTransferDialog(TransferDialog.Request request, TransferDialog.PlanSource source) {
+        if (page.safeguard().allows(Need.PUT)) {
+            transferDialog(request, source).show();
         }
+    }
+
+    private TransferDialog transferDialog(TransferDialog.Request request, TransferDialog.PlanSource importPlanner) {
         EarlyTyping typing = new EarlyTyping(page);
         TransferDialog dialog = new TransferDialog(
                 host.window(),
@@ -424,7 +442,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         if (TransferResult.opensKey(cluster, request)) {
             typing.follow(dialog);
         }
-        dialog.show();
+        return dialog;
     }
 
     private void start(TransferDialog.Request request, Plan plan, TreePath target, EarlyTyping typing) {

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.operations;
 
+import io.e3fx.app.page.CopyDestination;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Impact;
@@ -26,7 +27,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -40,6 +43,13 @@ import javafx.stage.Window;
  */
 final class TransferDialog extends RequestDialog {
 
+    /** The commands for which the dialog behaves differently. */
+    enum Command {
+        DUPLICATE,
+        COPY_TO,
+        OTHER
+    }
+
     /**
      * The input of the dialog.
      *
@@ -47,7 +57,6 @@ final class TransferDialog extends RequestDialog {
      * @param destination the initial destination: the new path for one source, or the directory for several
      * @param isComplete whether the destination is already known, so that the plan is shown immediately
      * @param targetCluster the name of the destination cluster, if it differs from the source
-     * @param isDuplicate whether the copy was started with Duplicate, after which the dialog is named
      */
     record Request(
             Activity activity,
@@ -56,7 +65,7 @@ final class TransferDialog extends RequestDialog {
             TreePath destination,
             boolean isComplete,
             Optional<String> targetCluster,
-            boolean isDuplicate) {
+            Command command) {
         Request {
             sources = List.copyOf(sources);
         }
@@ -73,11 +82,16 @@ final class TransferDialog extends RequestDialog {
                     destination,
                     isComplete,
                     Optional.empty(),
-                    false);
+                    Command.OTHER);
         }
 
         static Request duplicate(List<TreePath> sources, TreePath destination) {
-            return new Request(Activity.COPY, Plan.Kind.COPY, sources, destination, false, Optional.empty(), true);
+            return new Request(
+                    Activity.COPY, Plan.Kind.COPY, sources, destination, false, Optional.empty(), Command.DUPLICATE);
+        }
+
+        boolean isDuplicate() {
+            return command == Command.DUPLICATE;
         }
 
         /** Whether the destination is the full new path, rather than a directory to put the keys in. */
@@ -92,7 +106,7 @@ final class TransferDialog extends RequestDialog {
             if (isDestinationFullPath()) {
                 return Transfer.to(kind, sources.getFirst(), destination);
             }
-            return targetCluster.isPresent()
+            return command == Command.COPY_TO || targetCluster.isPresent()
                     ? Transfer.keepingPaths(kind, sources, destination, targetSettings.separator())
                     : Transfer.into(kind, sources, destination, targetSettings.separator());
         }
@@ -128,6 +142,7 @@ final class TransferDialog extends RequestDialog {
     private final CheckBox proceedAnyway = new CheckBox();
     private final Latest planning;
     private Optional<PlanPane> planned = Optional.empty();
+    private Optional<DestinationFields> keyspace = Optional.empty();
 
     /** The preview whose files this dialog must release. */
     private Optional<Preview> owned = Optional.empty();
@@ -178,9 +193,40 @@ final class TransferDialog extends RequestDialog {
         onClosed(this::release);
     }
 
+    /**
+     * Lets the user select the cluster and the API.
+     *
+     * @param denial why this dialog's page accepts no write
+     * @param suggestion the default path in a destination
+     */
+    void offer(
+            DestinationFields fields,
+            ObservableValue<Optional<String>> denial,
+            Function<CopyDestination, String> suggestion) {
+        keyspace = Optional.of(fields);
+        // It follows the sources.
+        content().getChildren().add(1, fields.node());
+        fields.node().disableProperty().bind(destination.disableProperty());
+        fields.selectedProperty().subscribe((before, now) -> {
+            String path = destination.getText();
+            if (path.equals(suggestion.apply(before)) && !path.equals(suggestion.apply(now))) {
+                destination.setText(suggestion.apply(now));
+            }
+            clearPlan();
+        });
+        denyWhen(fields.selectedProperty()
+                .flatMap(_ -> fields.isElsewhere() ? null : denial)
+                .orElse(Optional.empty()));
+        clearPlan();
+    }
+
+    private boolean goesElsewhere() {
+        return keyspace.filter(DestinationFields::isElsewhere).isPresent();
+    }
+
     private static String title(Request request, Texts texts) {
         int count = request.sources().size();
-        if (request.targetCluster().isPresent()) {
+        if (request.targetCluster().isPresent() && request.command() != Command.COPY_TO) {
             return texts.get(
                     "transfer.import.title", count, request.targetCluster().get());
         }
@@ -238,13 +284,18 @@ final class TransferDialog extends RequestDialog {
         shown.getChildren().clear();
         action().setText(text("transfer.look"));
         setDestructive(false);
-        setImpact(Impact.ONE_KEY);
+        setImpact(goesElsewhere() ? Impact.NONE : Impact.ONE_KEY);
         showError("");
     }
 
     private void preview() {
         if (destination.getText().isBlank()) {
             showError(text("transfer.place.missing"));
+            return;
+        }
+        if (goesElsewhere()) {
+            close();
+            keyspace.orElseThrow().handOver(destination.getText());
             return;
         }
         Transfer transfer = request.transfer(destination.getText(), targetSettings);

@@ -146,13 +146,17 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
     }
 
     /**
-     * Returns the pages that may receive the source's keys, with the likeliest first. A new or reset local cluster shows
-     * v3 without the user's choice, so its v2 page is opened and offered for v2 keys.
+     * Returns the APIs that may receive the source's keys, with the likeliest first. A new or reset local cluster shows v3
+     * without the user's choice, so v2 keys go to its v2 API.
      */
-    public List<Workspace> destinationsFor(Workspace source) {
-        boolean changesToV3 = access(source).api() == ApiVersion.V2 && access().api() == ApiVersion.V3;
-        boolean offersV2 = changesToV3 && actions.isLocal() && hasOtherApi() && !shown().isCovered();
-        return offersV2 ? List.of(page(ApiVersion.V2), shown()) : List.of(shown());
+    public List<ApiVersion> apisFor(Workspace source) {
+        ApiVersion api = access().api();
+        if (!hasOtherApi()) {
+            return List.of(api);
+        }
+        boolean staysInV2 = access(source).api() == ApiVersion.V2 && actions.isLocal();
+        ApiVersion likeliest = staysInV2 ? ApiVersion.V2 : api;
+        return List.of(likeliest, likeliest.other());
     }
 
     /** Whether the cluster also serves the other API version. */
@@ -192,6 +196,11 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
     /** Shows the page of this keyspace. */
     public void show(ApiVersion api) {
         show(page(api));
+    }
+
+    /** Call it before writing to a page that has just been shown, because it has not followed the alarms meanwhile. */
+    public void forgetAlarms() {
+        shown().forgetAlarms();
     }
 
     /** Switches to the given keyspace's workspace. The item selected in the navigation rail stays the same. */

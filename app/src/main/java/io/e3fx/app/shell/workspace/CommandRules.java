@@ -73,7 +73,7 @@ final class CommandRules {
         if (!isLive && needs.target().isPresent()) {
             // A snapshot cannot change, but its keys can be restored to a cluster.
             boolean restores = needs.operation().equals(Optional.of(Need.RESTORE));
-            require(command, restores ? Condition.OTHER_CLUSTER : Condition.LIVE);
+            require(command, restores ? Condition.LIVE_TAB : Condition.LIVE);
             return;
         }
         needs.operation().ifPresent(operation -> commands.denyWhen(command, unavailable(command, operation)));
@@ -111,7 +111,7 @@ final class CommandRules {
                 offerWhen(new SimpleBooleanProperty(cluster.session().has(Trait.IN_ORDER_KEYS)));
             case LOCAL_OR_EMPTY ->
                 offerWhen(computed(() -> cluster.memberActions().isLocal() || isEmpty(counts.getValue()), counts));
-            case OTHER_CLUSTER -> denyWhen(computed(this::missingDestination, liveTabs));
+            case LIVE_TAB -> denyWhen(computed(this::missingDestination, liveTabs));
             case CURRENT_REVISION -> enableWhen(cluster.sourceProperty().map(source -> !source.isPast()));
             case KEYS_SHOWN -> enableWhen(showsKeys);
             case SELECTED_PATH -> enableWhen(keys.selectedProperty().map(Optional::isPresent));
@@ -174,8 +174,7 @@ final class CommandRules {
     }
 
     private Optional<String> missingDestination() {
-        int otherTabs = liveTabs.getValue() - (isLive ? 1 : 0);
-        return otherTabs > 0 ? Optional.empty() : Optional.of(page.text("copyToCluster.none"));
+        return isLive || liveTabs.getValue() > 0 ? Optional.empty() : Optional.of(page.text("destination.none"));
     }
 
     private boolean servesOtherApi(KeyCounts counts) {

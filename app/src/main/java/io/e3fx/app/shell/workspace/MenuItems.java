@@ -20,6 +20,8 @@ import javafx.scene.control.SeparatorMenuItem;
 /** Builds menu items that show the state of their commands. Confined to the FX thread. */
 public final class MenuItems {
 
+    private record FormerNames(List<String> labels) {}
+
     private final Texts texts;
     private final ObservableValue<CommandTable> table;
     private final ObservableValue<Boolean> hasDialog;
@@ -46,6 +48,10 @@ public final class MenuItems {
         MenuItem item = command.isToggle() ? checkItem(command) : plainItem(command);
         item.setText(texts.get(command.textKey()));
         item.setMnemonicParsing(false);
+        if (texts.has(command.formerNamesKey())) {
+            item.setUserData(
+                    new FormerNames(List.of(texts.get(command.formerNamesKey()).split("\\|"))));
+        }
         hasDialog
                 .flatMap(_ -> isBlocked(command) ? null : table)
                 .flatMap(commands -> commands.enabledProperty(command))
@@ -55,6 +61,11 @@ public final class MenuItems {
                 .orElse(true)
                 .subscribe(isOffered -> show(item, isOffered));
         return item;
+    }
+
+    /** The labels of the commands that were merged into the item's command. */
+    public static List<String> formerNames(MenuItem item) {
+        return item.getUserData() instanceof FormerNames(var labels) ? labels : List.of();
     }
 
     /** Runs a command of the current page. Returns false if the page does not offer it, or a dialog blocks it. */

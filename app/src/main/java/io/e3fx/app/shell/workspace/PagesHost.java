@@ -1,8 +1,10 @@
 package io.e3fx.app.shell.workspace;
 
+import io.e3fx.app.page.CopyDestination;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.launcher.recovery.Backup;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 
@@ -18,8 +20,11 @@ public interface PagesHost extends PageHost {
     /** Switches the tab of this open page to the other keyspace, and returns that keyspace's page. */
     Workspace showOtherApi(Workspace page);
 
-    /** Like {@link #onOtherCluster}, for the other keyspace of the page's tab. */
-    void onOtherApi(Workspace page, Consumer<Workspace> action);
+    /** The keyspaces of the open clusters, in the order of their tabs. The likeliest API of each comes first. */
+    List<CopyDestination> copyDestinations(Workspace source);
+
+    /** Like {@link #onOtherCluster}, for a destination that the user has selected. */
+    void onDestination(Workspace page, CopyDestination destination, Consumer<Workspace> action);
 
     /**
      * Switches to another open cluster and runs the action, which opens a preview on its page. If there are several

@@ -178,7 +178,7 @@ final class TreeMenu {
     }
 
     private void cut() {
-        if (commands.enabledProperty(AppCommand.MOVE_TO).get()) {
+        if (commands.enabledProperty(AppCommand.RENAME).get()) {
             clipboard.hold(cluster.selection(), TreeDrops.Kind.MOVE);
         }
     }
@@ -257,7 +257,7 @@ final class TreeMenu {
 
     private List<MenuItem> clipboardItems() {
         MenuItem cut = item("tree.menu.cut", CUT, this::cut);
-        cut.disableProperty().bind(commands.enabledProperty(AppCommand.MOVE_TO).not());
+        cut.disableProperty().bind(commands.enabledProperty(AppCommand.RENAME).not());
         MenuItem copy = item("tree.menu.copy", COPY, this::copy);
         copy.disableProperty().bind(hasNothingToCopy);
         MenuItem paste = item("tree.menu.paste", PASTE, this::paste);
@@ -280,12 +280,7 @@ final class TreeMenu {
         List<List<MenuItem>> groups = List.of(
                 first,
                 items(AppCommand.Place.MARK),
-                items(
-                        AppCommand.MOVE_TO,
-                        AppCommand.COPY_TO,
-                        AppCommand.COPY_TO_OTHER_API,
-                        AppCommand.COPY_TO_CLUSTER,
-                        AppCommand.WRITE),
+                items(AppCommand.COPY_TO, AppCommand.WRITE),
                 List.of(copyName, item("tree.menu.refresh", this::refresh)),
                 folding(subject));
         return menu("tree.menu.more", MenuItems.separated(groups));

@@ -10,6 +10,7 @@ import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.keys.editor.RecentHistoryPane;
 import io.e3fx.app.keys.editor.TtlPane;
 import io.e3fx.app.keys.editor.TtlViewModel;
+import io.e3fx.app.keys.operations.DestinationFields;
 import io.e3fx.app.keys.operations.KeyScope;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.search.SearchTool;
@@ -468,8 +469,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 .toggle(AppCommand.COMPARE, center.editor().comparingProperty(), center::toggleComparison)
                 .on(AppCommand.REVERT, editor()::revert)
                 .on(AppCommand.OTHER_API, () -> host.showOtherApi(this))
-                .on(AppCommand.COPY_TO_OTHER_API, () -> copyToOtherApi(host))
-                .on(AppCommand.COPY_TO_CLUSTER, () -> copyToCluster(host))
+                .on(AppCommand.COPY_TO, () -> CopyTo.start(this, host))
                 .on(AppCommand.RECONNECT, cluster.session()::reconnect)
                 .on(AppCommand.KEYS_PAGE, () -> commands.run(AppCommand.FOCUS_TREE))
                 .on(AppCommand.CLUSTER_PAGE, () -> panes.open(ToolPanes.CLUSTER))
@@ -504,21 +504,14 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return strip;
     }
 
-    /** Copies keys to the other API. The destination page runs the copy, so that its journal records the writes. */
-    private void copyToOtherApi(PagesHost host) {
-        KeyScope scope = KeyScope.of(cluster.selection());
-        host.onOtherApi(this, other -> {
-            other.availability.forgetAlarms();
-            other.operations.copyFrom(scope);
-        });
+    /** Shows the dialog of a copy on this page. */
+    void askToCopy(KeyScope scope, DestinationFields.Choices choices, Optional<String> typed) {
+        panes.showKeys();
+        operations.copyTo(scope, choices, typed);
     }
 
-    private void copyToCluster(PagesHost host) {
-        KeyScope scope = KeyScope.of(cluster.selection());
-        host.onOtherCluster(this, other -> {
-            other.panes.showKeys();
-            other.operations.copyFrom(scope);
-        });
+    void forgetAlarms() {
+        availability.forgetAlarms();
     }
 
     private void focusValue() {

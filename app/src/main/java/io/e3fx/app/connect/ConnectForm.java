@@ -1,5 +1,6 @@
 package io.e3fx.app.connect;
 
+import io.e3fx.app.session.connection.Address;
 import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ShownErrors;
@@ -22,11 +23,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -265,17 +264,14 @@ public record ConnectForm(
 
     /** Whether the forms have a client URL in common, with the same scheme and through the same tunnel. */
     public boolean sharesUrlWith(ConnectForm other) {
-        return connectsLike(other) || !Collections.disjoint(caselessUrls(), other.caselessUrls());
+        List<Address> theirs = other.storageKeys();
+        return connectsLike(other)
+                || storageKeys().stream().anyMatch(own -> theirs.stream().anyMatch(own::isSameUrl));
     }
 
-    /** A host name ignores case. The tunnel, which follows after a space, does not. */
-    private List<String> caselessUrls() {
-        return storageKeys().stream()
-                .map(key -> {
-                    String url = key.split(" ", 2)[0];
-                    return url.toLowerCase(Locale.ROOT) + key.substring(url.length());
-                })
-                .toList();
+    /** Whether the forms have the same addresses, in the same spelling and order. */
+    public boolean hasAddressesOf(ConnectForm other) {
+        return storageKeys().equals(other.storageKeys());
     }
 
     public boolean hasUserOf(ConnectForm other) {
@@ -359,11 +355,11 @@ public record ConnectForm(
      * Returns the {@linkplain ConnectionSettings#storageKeys storage keys} that this form would connect with, or none if
      * it is invalid. Does no I/O.
      */
-    public List<String> storageKeys() {
+    public List<Address> storageKeys() {
         try {
             String suffix = tunnelSuffix();
             return endpoints(tlsFiles(TlsFiles.Source.LOCAL)).stream()
-                    .map(endpoint -> endpoint + suffix)
+                    .map(endpoint -> Address.of(endpoint, suffix))
                     .toList();
         } catch (InvalidFieldException | IllegalArgumentException _) {
             return List.of();

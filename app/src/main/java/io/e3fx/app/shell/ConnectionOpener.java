@@ -168,7 +168,7 @@ final class ConnectionOpener {
 
     private static boolean areSame(Connection one, Connection other) {
         if (one.name().isEmpty() && other.name().isEmpty()) {
-            return one.form().storageKeys().equals(other.form().storageKeys());
+            return one.form().hasAddressesOf(other.form());
         }
         return one.name().equals(other.name());
     }
@@ -186,7 +186,7 @@ final class ConnectionOpener {
         return saved.getValue().stream()
                 .filter(each -> each.name().equals(connection.name()))
                 .filter(each -> each.form().user().equals(form.user()))
-                .filter(each -> each.form().storageKeys().equals(form.storageKeys()))
+                .filter(each -> each.form().hasAddressesOf(form))
                 .findFirst();
     }
 

@@ -7,6 +7,7 @@ import io.e3fx.app.copyas.CurlParser;
 import io.e3fx.app.copyas.RequestText;
 import io.e3fx.app.paste.PastedScript;
 import io.e3fx.app.session.check.ConnectionCheck;
+import io.e3fx.app.session.connection.Address;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ssh.SshHost;
@@ -79,7 +80,7 @@ class SshConnectionTest {
         assertThat(all).extracting(ConnectionSettings::identity).doesNotHaveDuplicates();
         assertThat(all).extracting(ConnectionSettings::storageKeys).doesNotHaveDuplicates();
         assertThat(all).extracting(ConnectionSettings::title).doesNotHaveDuplicates();
-        assertThat(all.getFirst().storageKeys()).containsExactly("http://127.0.0.1:2379");
+        assertThat(all.getFirst().storageKeys()).containsExactly(new Address("http://127.0.0.1:2379"));
     }
 
     @Test

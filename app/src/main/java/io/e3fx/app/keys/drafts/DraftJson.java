@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.drafts;
 
+import io.e3fx.app.session.connection.Address;
 import io.e3fx.app.session.connection.Format1;
 import io.e3fx.app.session.connection.Origin;
 import io.e3fx.app.ui.diff.MergeProgress;
@@ -55,7 +56,7 @@ final class DraftJson {
         return JsonObject.EMPTY
                 .with("version", ORIGIN_VERSION)
                 .with("connection", origin.name())
-                .with("addresses", origin.addresses())
+                .with("addresses", Address.texts(origin.addresses()))
                 .with("mergesByField", isByField);
     }
 
@@ -70,7 +71,7 @@ final class DraftJson {
             throw new IOException("unknown draft format");
         }
         boolean isByField = version == FIELD_MERGE_VERSION || json.isTrue("mergesByField");
-        Origin origin = new Origin(json.text("connection"), json.texts("addresses"));
+        Origin origin = new Origin(json.text("connection"), Address.ofTexts(json.texts("addresses")));
         Optional<UnfinishedMerge> merge = json.get("merged", String.class)
                 .map(merged -> new UnfinishedMerge(
                         node(json, Names.THEIRS),

@@ -461,12 +461,11 @@ public record ConnectionSettings(
         return endpoints.stream().map(Endpoint::toString).toList();
     }
 
-    /**
-     * Returns the identifiers under which the app stores data about each endpoint. They include the SSH host, because
-     * the same URL behind another host is another cluster.
-     */
-    public List<String> storageKeys() {
-        return endpoints.stream().map(endpoint -> endpoint + tunnelSuffix()).toList();
+    /** Returns the addresses under which the app stores data about each endpoint. */
+    public List<Address> storageKeys() {
+        return endpoints.stream()
+                .map(endpoint -> Address.of(endpoint, tunnelSuffix()))
+                .toList();
     }
 
     /** Returns the text that is appended to an address to identify the tunnel; empty for a direct connection. */

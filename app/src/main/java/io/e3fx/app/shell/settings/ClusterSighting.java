@@ -1,7 +1,7 @@
 package io.e3fx.app.shell.settings;
 
+import io.e3fx.app.session.connection.Address;
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.connection.Origin;
 import io.e3fx.client.members.Hosts;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
@@ -12,8 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a page knows about the identity of its cluster. Each address is a {@linkplain ConnectionSettings#storageKeys
- * storage key}: a URL, followed by the tunnel, if any. Immutable.
+ * What a page knows about the identity of its cluster. Immutable.
  *
  * @param entered the addresses that the user entered
  * @param clusterId etcd's cluster ID; empty before the first response
@@ -22,7 +21,7 @@ import java.util.stream.Stream;
  * @param isPolled whether the member list has been read, or the cluster responds but does not return it
  */
 public record ClusterSighting(
-        List<String> entered, String clusterId, List<String> located, List<String> advertised, boolean isPolled) {
+        List<Address> entered, String clusterId, List<Address> located, List<Address> advertised, boolean isPolled) {
 
     public ClusterSighting {
         entered = List.copyOf(entered);
@@ -39,30 +38,30 @@ public record ClusterSighting(
         return new ClusterSighting(
                 access.storageKeys(),
                 clusterId.orElse(""),
-                located.map(url -> url + access.tunnelSuffix()).toList(),
-                advertised.map(url -> url + access.tunnelSuffix()).toList(),
+                located.map(url -> new Address(url + access.tunnelSuffix())).toList(),
+                advertised.map(url -> new Address(url + access.tunnelSuffix())).toList(),
                 !members.isEmpty() || (clusterId.isPresent() && seen.failure().isPresent()));
     }
 
     /** Whether the address was entered, in any spelling. */
-    boolean isEntered(String address) {
-        return entered.stream().anyMatch(own -> Origin.isSameAddress(own, address));
+    boolean isEntered(Address address) {
+        return entered.stream().anyMatch(address::isSamePlace);
     }
 
     /** Whether the address is known to lead to this cluster. */
-    boolean isAt(String address) {
-        return isEntered(address) || located.stream().anyMatch(own -> Origin.isSameAddress(own, address));
+    boolean isAt(Address address) {
+        return isEntered(address) || located.stream().anyMatch(address::isSamePlace);
     }
 
     /**
      * Whether a member names the address's host, so that the address may lead to this cluster through another port or
      * tunnel. A loopback host says too little, unless the port and the tunnel match too.
      */
-    boolean mayBeAt(String address) {
-        Optional<String> host = Origin.endpoint(address).map(Endpoint::host).filter(name -> !Hosts.isRelative(name));
+    boolean mayBeAt(Address address) {
+        Optional<String> host = address.endpoint().map(Endpoint::host).filter(name -> !Hosts.isRelative(name));
         return advertised.stream()
-                .anyMatch(url -> Origin.isSameAddress(url, address)
-                        || Origin.endpoint(url)
+                .anyMatch(url -> url.isSamePlace(address)
+                        || url.endpoint()
                                 .flatMap(own -> host.filter(own.host()::equalsIgnoreCase))
                                 .isPresent());
     }

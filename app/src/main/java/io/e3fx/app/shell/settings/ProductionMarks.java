@@ -1,6 +1,7 @@
 package io.e3fx.app.shell.settings;
 
 import io.e3fx.app.connect.Connection;
+import io.e3fx.app.session.connection.Address;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  * @param seen the clusters that have responded at marked addresses
  * @param declined the clusters that the user said are not production, although they resemble one that is
  */
-public record ProductionMarks(List<String> addresses, List<Seen> seen, List<Seen> declined) {
+public record ProductionMarks(List<Address> addresses, List<Seen> seen, List<Seen> declined) {
 
     static final ProductionMarks NONE = new ProductionMarks(List.of(), List.of(), List.of());
 
@@ -28,7 +29,7 @@ public record ProductionMarks(List<String> addresses, List<Seen> seen, List<Seen
      * @param clusterId empty if it is unknown
      * @param members the addresses at which its members were found
      */
-    public record Seen(String address, String clusterId, List<String> members) {
+    public record Seen(Address address, String clusterId, List<Address> members) {
         public Seen {
             members = List.copyOf(members);
         }
@@ -62,7 +63,7 @@ public record ProductionMarks(List<String> addresses, List<Seen> seen, List<Seen
         if (addresses.stream().anyMatch(cluster::isEntered)) {
             return new Standing.Marked();
         }
-        List<String> production =
+        List<Address> production =
                 Stream.concat(savedAddresses(saved), addresses.stream()).toList();
         if (production.isEmpty()
                 || declined.stream()
@@ -79,7 +80,7 @@ public record ProductionMarks(List<String> addresses, List<Seen> seen, List<Seen
                 .filter(address -> mayLeadTo(address, cluster))
                 .findFirst()
                 .<Standing>map(address ->
-                        new Standing.Possible(savedName(saved, address::equals).orElse(address)))
+                        new Standing.Possible(savedName(saved, address::equals).orElse(address.text())))
                 .orElseGet(Standing.Unmarked::new);
     }
 
@@ -99,7 +100,7 @@ public record ProductionMarks(List<String> addresses, List<Seen> seen, List<Seen
     }
 
     /** Marks the addresses, and forgets that the user declined to. */
-    public ProductionMarks with(List<String> marked) {
+    public ProductionMarks with(List<Address> marked) {
         return new ProductionMarks(
                 Stream.concat(marked.stream(), addresses.stream()).toList(),
                 seen,
@@ -111,7 +112,7 @@ public record ProductionMarks(List<String> addresses, List<Seen> seen, List<Seen
         if (old.kind() != Connection.Kind.PRODUCTION || now.kind() == Connection.Kind.PRODUCTION) {
             return this;
         }
-        List<String> removed = old.form().storageKeys().stream()
+        List<Address> removed = old.form().storageKeys().stream()
                 .filter(now.form().storageKeys()::contains)
                 .toList();
         return new ProductionMarks(except(addresses, removed::contains), seen, declined);
@@ -124,17 +125,17 @@ public record ProductionMarks(List<String> addresses, List<Seen> seen, List<Seen
     public ProductionMarks withMembersOf(ClusterSighting cluster) {
         ProductionMarks next = this;
         if (cluster.isPolled() && !cluster.clusterId().isEmpty()) {
-            for (String address : addresses.stream().filter(cluster::isEntered).toList()) {
+            for (Address address : addresses.stream().filter(cluster::isEntered).toList()) {
                 next = next.withMembersAt(address, cluster);
             }
         }
         return next;
     }
 
-    private ProductionMarks withMembersAt(String address, ClusterSighting cluster) {
+    private ProductionMarks withMembersAt(Address address, ClusterSighting cluster) {
         Predicate<Seen> isSame =
                 old -> old.address().equals(address) && old.clusterId().equals(cluster.clusterId());
-        List<String> before = seen.stream()
+        List<Address> before = seen.stream()
                 .filter(isSame)
                 .flatMap(old -> old.members().stream())
                 .toList();
@@ -142,7 +143,7 @@ public record ProductionMarks(List<String> addresses, List<Seen> seen, List<Seen
         if (!isNew && before.containsAll(cluster.located())) {
             return this;
         }
-        List<String> members = Stream.concat(cluster.located().stream(), before.stream())
+        List<Address> members = Stream.concat(cluster.located().stream(), before.stream())
                 .distinct()
                 .limit(MAX_MEMBERS)
                 .toList();
@@ -158,8 +159,8 @@ public record ProductionMarks(List<String> addresses, List<Seen> seen, List<Seen
      * saved production connections. If the cluster would still be marked or offered the mark, records the refusal.
      */
     public ProductionMarks without(ClusterSighting cluster, List<Connection> saved) {
-        List<String> kept = savedAddresses(saved).toList();
-        List<String> removed = addresses.stream()
+        List<Address> kept = savedAddresses(saved).toList();
+        List<Address> removed = addresses.stream()
                 .filter(address -> cluster.isEntered(address) || (leadsTo(address, cluster) && !kept.contains(address)))
                 .toList();
         ProductionMarks rest = new ProductionMarks(
@@ -175,7 +176,7 @@ public record ProductionMarks(List<String> addresses, List<Seen> seen, List<Seen
                 Stream.concat(refusals, declined.stream()).toList());
     }
 
-    private boolean leadsTo(String address, ClusterSighting cluster) {
+    private boolean leadsTo(Address address, ClusterSighting cluster) {
         return cluster.isAt(address)
                 || seenAt(address)
                         .anyMatch(old -> cluster.allowsId(old.clusterId())
@@ -183,24 +184,24 @@ public record ProductionMarks(List<String> addresses, List<Seen> seen, List<Seen
     }
 
     /** Compares the cluster IDs or, if nothing has responded at the address yet, the URLs. */
-    private boolean mayLeadTo(String address, ClusterSighting cluster) {
+    private boolean mayLeadTo(Address address, ClusterSighting cluster) {
         return seenAt(address).findAny().isPresent()
                 ? seenAt(address).anyMatch(old -> old.clusterId().equals(cluster.clusterId()))
                 : cluster.mayBeAt(address);
     }
 
-    private Stream<Seen> seenAt(String address) {
+    private Stream<Seen> seenAt(Address address) {
         return seen.stream().filter(old -> old.address().equals(address));
     }
 
-    private static Optional<String> savedName(List<Connection> saved, Predicate<String> isWanted) {
+    private static Optional<String> savedName(List<Connection> saved, Predicate<Address> isWanted) {
         return production(saved)
                 .filter(connection -> connection.form().storageKeys().stream().anyMatch(isWanted))
                 .map(Connection::name)
                 .findFirst();
     }
 
-    private static Stream<String> savedAddresses(List<Connection> saved) {
+    private static Stream<Address> savedAddresses(List<Connection> saved) {
         return production(saved).flatMap(connection -> connection.form().storageKeys().stream());
     }
 

@@ -7,6 +7,7 @@ import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.keys.tree.Browsing;
+import io.e3fx.app.session.connection.Address;
 import io.e3fx.app.session.connection.Format1;
 import io.e3fx.app.session.connection.Origin;
 import io.e3fx.app.shell.settings.KnownClusters.Marks;
@@ -66,7 +67,7 @@ final class SettingsJson {
                 .with("toolsDivider", dividers.tools())
                 .with("columns", columns)
                 .with("recent", clusters.recent())
-                .with("production", clusters.production().addresses())
+                .with("production", Address.texts(clusters.production().addresses()))
                 // These two fields need no new format. If an older release drops them, the marks remain, the members
                 // are recorded again, and the user is asked again.
                 .with("productionClusters", seenJson(clusters.production().seen()))
@@ -175,27 +176,30 @@ final class SettingsJson {
     private static JsonObject pinJson(ClusterPins.Pin pin) {
         return JsonObject.EMPTY
                 .with("connection", pin.connection().name())
-                .with("addresses", pin.connection().addresses())
+                .with("addresses", Address.texts(pin.connection().addresses()))
                 .with("cluster", pin.clusterId());
     }
 
     private static ClusterPins.Pin pin(JsonObject json) {
-        return new ClusterPins.Pin(new Origin(json.text("connection"), json.texts("addresses")), json.text("cluster"));
+        return new ClusterPins.Pin(
+                new Origin(json.text("connection"), Address.ofTexts(json.texts("addresses"))), json.text("cluster"));
     }
 
     private static List<JsonObject> seenJson(List<ProductionMarks.Seen> clusters) {
         return clusters.stream()
                 .map(seen -> JsonObject.EMPTY
-                        .with("address", seen.address())
+                        .with("address", seen.address().text())
                         .with("cluster", seen.clusterId())
-                        .with("members", seen.members()))
+                        .with("members", Address.texts(seen.members())))
                 .toList();
     }
 
     private static List<ProductionMarks.Seen> seen(JsonObject json, String name) {
         return json.objects(name).stream()
-                .map(each ->
-                        new ProductionMarks.Seen(each.text("address"), each.text("cluster"), each.texts("members")))
+                .map(each -> new ProductionMarks.Seen(
+                        new Address(each.text("address")),
+                        each.text("cluster"),
+                        Address.ofTexts(each.texts("members"))))
                 .toList();
     }
 
@@ -290,7 +294,7 @@ final class SettingsJson {
                         json.texts("recent"),
                         tabs(json),
                         new ProductionMarks(
-                                json.texts("production"),
+                                Address.ofTexts(json.texts("production")),
                                 seen(json, "productionClusters"),
                                 seen(json, "notProduction")),
                         marks(json),

@@ -5,6 +5,7 @@ import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.connection.Address;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Origin;
 import io.e3fx.app.session.connection.Ownership;
@@ -183,7 +184,7 @@ public final class SettingsStore {
 
     /** Stores the keyspace that the user selected. */
     public void rememberKeyspace(ConnectionSettings access) {
-        String address = access.storageKeys().getFirst();
+        String address = access.storageKeys().getFirst().text();
         // Earlier releases stored a local cluster's selection under its address, so clear that entry.
         clusters.set(clusters.get()
                 .withoutKeyspace(address)
@@ -192,7 +193,8 @@ public final class SettingsStore {
 
     /** Forgets which keyspace of a local cluster was selected. */
     public void forgetKeyspace(ConnectionSettings access) {
-        KnownClusters rest = clusters.get().withoutKeyspace(access.storageKeys().getFirst());
+        KnownClusters rest =
+                clusters.get().withoutKeyspace(access.storageKeys().getFirst().text());
         clusters.set(access.localId().map(rest::withoutKeyspace).orElse(rest));
     }
 
@@ -211,7 +213,8 @@ public final class SettingsStore {
         Map<String, ApiVersion> last = settings.clusters().keyspaces();
         return access.localId()
                 .map(last::get)
-                .or(() -> Optional.ofNullable(last.get(access.storageKeys().getFirst())))
+                .or(() -> Optional.ofNullable(
+                        last.get(access.storageKeys().getFirst().text())))
                 .map(access::with)
                 .orElse(access);
     }
@@ -221,7 +224,7 @@ public final class SettingsStore {
         return clusters.map(KnownClusters::production);
     }
 
-    public void markProduction(List<String> addresses) {
+    public void markProduction(List<Address> addresses) {
         remember(clusters.get().production().with(addresses));
     }
 

@@ -21,6 +21,7 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.WriteTimes;
+import io.e3fx.app.session.connection.Address;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.session.connection.LocalLogin;
@@ -128,7 +129,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         LogStore logs = context.journals()
                 .of(
                         () -> session.clusterId().orElse(""),
-                        String.join(",", session.access().storageKeys()));
+                        Address.join(session.access().storageKeys()));
         changes = new UndoViewModel(
                 guard.guard(session.keys()), logs, tasks, context.background(), context.clock(), this::acceptSilent);
         source = new ReadOnlyObjectWrapper<>(new KeySource.Live(access()));

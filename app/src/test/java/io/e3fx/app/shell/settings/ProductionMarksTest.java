@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
+import io.e3fx.app.session.connection.Address;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.shell.settings.ProductionMarks.Standing;
 import java.util.List;
@@ -62,8 +63,9 @@ class ProductionMarksTest {
 
     @Test
     void refusalAppliesOnlyToTheClusterThatWasAskedAbout() {
-        ProductionMarks declined =
-                marks.with(List.of(C)).withMembersOf(seen(C, "second", C)).without(seen(LOCAL, "id", LOCAL), List.of());
+        ProductionMarks declined = marks.with(addresses(C))
+                .withMembersOf(seen(C, "second", C))
+                .without(seen(LOCAL, "id", LOCAL), List.of());
 
         assertThat(declined.standing(seen(LOCAL, "id", LOCAL), List.of())).isEqualTo(UNMARKED);
         assertThat(declined.standing(seen(LOCAL, "second", LOCAL), List.of())).isEqualTo(new Standing.Possible(C));
@@ -88,12 +90,16 @@ class ProductionMarksTest {
         return ProductionMarks.NONE.with(cluster.entered()).withMembersOf(cluster);
     }
 
+    private static List<Address> addresses(String... texts) {
+        return Address.ofTexts(List.of(texts));
+    }
+
     private static ClusterSighting connecting(String entered) {
-        return new ClusterSighting(List.of(entered), "", List.of(), List.of(), false);
+        return new ClusterSighting(addresses(entered), "", List.of(), List.of(), false);
     }
 
     private static ClusterSighting seen(String entered, String id, String... members) {
-        return new ClusterSighting(List.of(entered), id, List.of(members), List.of(members), true);
+        return new ClusterSighting(addresses(entered), id, addresses(members), addresses(members), true);
     }
 
     private static Connection saved(String addresses, String ssh) {

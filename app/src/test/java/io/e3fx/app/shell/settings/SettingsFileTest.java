@@ -11,6 +11,7 @@ import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.session.RecordedFiles;
+import io.e3fx.app.session.connection.Address;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.RecentExports;
 import io.e3fx.client.ApiVersion;
@@ -241,10 +242,12 @@ class SettingsFileTest {
                                         List.of(TreePath.of("/a"), TreePath.of("/ä/\"b")),
                                         Optional.of(TreePath.of("/a")))),
                         new ProductionMarks(
-                                List.of("https://prod:2379"),
+                                List.of(new Address("https://prod:2379")),
                                 List.of(new ProductionMarks.Seen(
-                                        "https://prod:2379", "c1", List.of("https://m2:2379"))),
-                                List.of(new ProductionMarks.Seen("http://twin:2379", "c1", List.of()))),
+                                        new Address("https://prod:2379"),
+                                        "c1",
+                                        List.of(new Address("https://m2:2379")))),
+                                List.of(new ProductionMarks.Seen(new Address("http://twin:2379"), "c1", List.of()))),
                         Map.of(
                                 "id",
                                 new KnownClusters.Marks(
@@ -301,6 +304,7 @@ class SettingsFileTest {
                         .clusters()
                         .production()
                         .addresses())
+                .map(Address::text)
                 .containsExactly("a");
     }
 
@@ -350,11 +354,12 @@ class SettingsFileTest {
 
     @Test
     void addressStaysMarkedAsProductionAfterLeavingRecentList() {
-        KnownClusters settings = KnownClusters.none().with(ProductionMarks.NONE.with(List.of("https://a:1", "b")));
+        KnownClusters settings =
+                KnownClusters.none().with(ProductionMarks.NONE.with(Address.ofTexts(List.of("https://a:1", "b"))));
         for (int number = 0; number < 20; number++) {
             settings = settings.withRecent("http://other:" + number);
         }
-        assertThat(settings.production().addresses()).containsExactly("https://a:1", "b");
+        assertThat(Address.texts(settings.production().addresses())).containsExactly("https://a:1", "b");
     }
 
     @Test
@@ -413,7 +418,7 @@ class SettingsFileTest {
                                                 new OpenTabs(
                                                         List.of(TreePath.of("/a"), TreePath.of("/b")),
                                                         Optional.of(TreePath.of("/a")))),
-                                        ProductionMarks.NONE.with(List.of("http://p:2379")),
+                                        ProductionMarks.NONE.with(Address.ofTexts(List.of("http://p:2379"))),
                                         Map.of(),
                                         Map.of(),
                                         Map.of(),

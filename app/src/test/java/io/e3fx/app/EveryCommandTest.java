@@ -41,8 +41,8 @@ class EveryCommandTest extends KitWindow {
         AppCommand.SAVE, ChangesTool.UNDO, ChangesTool.REDO, AppCommand.LOAD_SAMPLES
     };
 
-    /** These open a native file chooser or another program, which the test could not close. */
-    private static final AppCommand[] LEAVE_THE_APP = {AppCommand.FILES, Diagnostics.MANUAL, Diagnostics.OPEN_LOG};
+    /** These open another program, which the test could not close. */
+    private static final AppCommand[] LEAVE_THE_APP = {Diagnostics.MANUAL, Diagnostics.OPEN_LOG};
 
     private final TestCluster other = kit.cluster();
     private final List<Throwable> errors = new CopyOnWriteArrayList<>();

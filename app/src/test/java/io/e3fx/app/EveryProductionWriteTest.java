@@ -41,10 +41,7 @@ class EveryProductionWriteTest extends KitWindow {
 
     private static final Set<Need> WRITES = Set.of(Need.PUT, Need.DELETE, Need.RESTORE, Need.MAINTAIN, Need.ACCOUNTS);
 
-    /** This opens a native file chooser, and then the dialog of Copy to. */
-    private static final AppCommand UNTESTABLE = AppCommand.FILES;
-
-    private final Set<AppCommand> tested = new HashSet<>(Set.of(UNTESTABLE));
+    private final Set<AppCommand> tested = new HashSet<>();
 
     /** What to enter in the dialogs of the next action. */
     private final Map<String, String> inputs = new HashMap<>();
@@ -128,7 +125,8 @@ class EveryProductionWriteTest extends KitWindow {
         inputs.put(
                 "#import-file",
                 Files.writeString(home.resolve("one.yaml"), "z: 1\n").toString());
-        command(AppCommand.IMPORT_HERE, ASKED);
+        inputs.put("#differences-directory", "/t");
+        command(AppCommand.IMPORT, ASKED);
         driver.reveal("/v");
         inputs.put("#compare-directory", "/t");
         command(AppCommand.COMPARE_WITH, ASKED);

@@ -38,7 +38,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect("the directory", () -> driver.isInTree("/app"));
         driver.reveal("/app");
         driver.expect("the key is selected", () -> driver.isInTree("/app/a"));
-        run(AppCommand.IMPORT_HERE);
+        importIntoSelection();
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
@@ -68,7 +68,7 @@ class ImportExportWindowTest extends KitWindow {
         Path file = Files.writeString(
                 home.resolve("app.env"), "order='{\"b\":2,\"a\":1}'\nspacing='[1, 2]'\ndata='[2,1]'\n");
         openPage(ApiVersion.V3);
-        run(AppCommand.IMPORT_HERE);
+        importIntoSelection();
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
@@ -79,7 +79,7 @@ class ImportExportWindowTest extends KitWindow {
     void importStoresListsAsSelected() throws Exception {
         Path file = Files.writeString(home.resolve("app.yaml"), "hosts: [a, b]\n");
         openPage(ApiVersion.V3);
-        run(AppCommand.IMPORT_HERE);
+        importIntoSelection();
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
@@ -95,7 +95,7 @@ class ImportExportWindowTest extends KitWindow {
     void importsSelectedDocumentsAndListsSkippedEntries() throws Exception {
         Path file = Files.writeString(home.resolve("app.yaml"), "port: 1\na:\nb:\nc:\nfourth:\n---\nport: 2\n");
         openPage(ApiVersion.V3);
-        run(AppCommand.IMPORT_HERE);
+        importIntoSelection();
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
@@ -283,7 +283,7 @@ class ImportExportWindowTest extends KitWindow {
         put("/production/db/host", "old");
         connect();
         driver.reveal("/production");
-        run(AppCommand.IMPORT_HERE);
+        importIntoSelection();
         preview("received.yaml", "/staging:\n  db:\n    host: new\n");
         driver.expect("a new key", () -> driver.shows("Create 1 key"));
 
@@ -313,7 +313,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.click("#dialog-action");
 
         driver.reveal("/sandbox");
-        run(AppCommand.IMPORT_HERE);
+        importIntoSelection();
         driver.enter("#import-file", file);
         driver.click("Show differences");
         driver.click("Create 1 key");
@@ -325,7 +325,7 @@ class ImportExportWindowTest extends KitWindow {
         put("/copy/note", "x");
         connect();
         driver.reveal("/copy");
-        run(AppCommand.IMPORT_HERE);
+        importIntoSelection();
         driver.enter(
                 "#import-file",
                 Files.writeString(home.resolve("all.yaml"), "/a: 1\n/copy/a: 2\n")
@@ -424,6 +424,11 @@ class ImportExportWindowTest extends KitWindow {
     private <T> void choose(String query, T item) {
         driver.robot()
                 .interact(() -> driver.robot().lookup(query).<T>queryComboBox().setValue(item));
+    }
+
+    private void importIntoSelection() {
+        run(AppCommand.IMPORT);
+        driver.click("#import-selected");
     }
 
     private void run(AppCommand command) {

@@ -5,9 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
+import javafx.stage.Window;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,11 +41,65 @@ class KeyMenuWindowTest extends EditorWindow {
     }
 
     @Test
-    void directoryOffersCompareAndImport() {
+    void directoryOffersItsKeysAsTextAndAnImportIntoIt() {
         driver.press(KeyCode.LEFT);
         driver.press(KeyCode.CONTEXT_MENU);
-        assertThat(driver.texts()).contains("Compare with…", "Import here…").doesNotContain("Copy value");
-        driver.press(KeyCode.ESCAPE);
+        assertThat(driver.texts()).contains("Compare with…", "Copy to…").doesNotContain("Copy value");
+        List<MenuItem> top = FxExtension.onFx(() -> Window.getWindows().stream()
+                .filter(ContextMenu.class::isInstance)
+                .map(popup -> List.copyOf(((ContextMenu) popup).getItems()))
+                .findFirst()
+                .orElseThrow());
+        assertThat(labels(top).size() + labels(submenu(top, "More")).size()).isLessThanOrEqualTo(21);
+        driver.robot().interact(submenu(top, "Copy as").getFirst()::fire);
+        driver.expect("the keys and values", () -> clipboard().equals("etcdctl put /tls/ca.pem pem"));
+
+        driver.click("Import…");
+        assertThat(((TextField) driver.usable("#differences-directory").orElseThrow()).getText())
+                .isEqualTo("/tls");
+        driver.click("#dialog-cancel");
+    }
+
+    private static List<MenuItem> submenu(List<MenuItem> items, String label) {
+        return items.stream()
+                .filter(item -> label.equals(item.getText()))
+                .flatMap(item -> ((Menu) item).getItems().stream())
+                .toList();
+    }
+
+    private static List<String> labels(List<MenuItem> items) {
+        return items.stream()
+                .filter(MenuItem::isVisible)
+                .map(MenuItem::getText)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    @Test
+    void historyOfADirectoryListsItsChangesNewestFirst() {
+        put("/tls/old", "gone");
+        put(KEY, "renewed");
+        put("/elsewhere", "1");
+        cluster.delete("/tls/old");
+        driver.reveal("/tls");
+        driver.choose(AppCommand.HISTORY);
+        driver.advance(Duration.ofSeconds(2));
+
+        assertThat(driver.texts().stream()
+                        .filter(text -> text.matches("Revision \\d.*: .* /.*"))
+                        .distinct())
+                .map(text -> text.substring(text.indexOf(": ") + 2))
+                .containsExactlyInAnyOrder(
+                        "deleted /tls/old",
+                        "changed /tls/ca.pem (pem → renewed)",
+                        "created /tls/old",
+                        "created /tls/ca.pem");
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.expect("the newest change", () -> driver.shows("/tls/old at revision 6"));
+        driver.press(KeyCode.END);
+        driver.press(KeyCode.ENTER);
+        driver.click("Restore this version");
+        driver.expect("the first version", () -> get(KEY).equals("pem"));
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.console.RequestsTool;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.page.CopyCommands;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import java.nio.file.Files;
@@ -16,11 +15,11 @@ import javafx.scene.input.Clipboard;
 import javafx.scene.input.DataFormat;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Copies keys as text, and imports pasted text. */
 class KeysAsTextWindowTest extends KitWindow {
-
-    private static final AppCommand COPY_PUTS = CopyCommands.groups().getFirst().get(1);
 
     @Test
     void sendsADirectoryAsTextPastesTheReplyAndUndoesIt() {
@@ -28,7 +27,7 @@ class KeysAsTextWindowTest extends KitWindow {
         put("/shop/note", "two words");
         openDirectory(ApiVersion.V3);
         driver.press(KeyCode.SHORTCUT, KeyCode.C);
-        driver.choose(COPY_PUTS);
+        driver.choose(AppCommand.COPY_KEYS);
         driver.expect("the toast", () -> driver.showsToast("2 etcdctl commands copied"));
         assertThat(clipboard()).isEqualTo("etcdctl put /shop/host db-west\netcdctl put /shop/note 'two words'");
 
@@ -64,7 +63,7 @@ class KeysAsTextWindowTest extends KitWindow {
                 .interact(
                         () -> driver.robot().lookup("#directory-table").query().requestFocus());
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
-        driver.choose(COPY_PUTS);
+        driver.choose(AppCommand.COPY_KEYS);
         driver.expect("the lines", () -> clipboard().endsWith("/shop/a 1\nETCDCTL_API=2 etcdctl set /shop/b 2"));
 
         String lines = clipboard().replace("/shop", "copy");
@@ -90,7 +89,7 @@ class KeysAsTextWindowTest extends KitWindow {
         driver.expect("the toast", () -> driver.showsToast("Export copied"));
 
         put("/shop/large", "x".repeat(1_000_000));
-        driver.choose(COPY_PUTS);
+        driver.choose(AppCommand.COPY_KEYS);
         driver.expect("the offer", () -> driver.showsToast("exceeds 1,000,000 characters"));
         driver.click("Export\u2026");
         driver.click("#export-copy");
@@ -98,13 +97,28 @@ class KeysAsTextWindowTest extends KitWindow {
         assertThat(clipboard()).isEqualToIgnoringWhitespace("{\"/shop\": {\"a\": \"1\"}}");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"/shop\": {\"a\": \"see etcdctl\"}}",
+                "/shop:\r\n  a: see etcdctl\r\n",
+                "key,value\n/shop/a,see etcdctl\n"
+            })
+    void pastePreviewsAnExport(String export) {
+        put("/shop/a", "1");
+        openDirectory(ApiVersion.V3);
+        paste(export);
+        driver.click("Update 1 key");
+        driver.expect("the value", () -> get("/shop/a").equals("see etcdctl"));
+    }
+
     @Test
     void importAsksForTheFormatOfTheClipboardAndOfAFile() throws Exception {
         put("/shop/a", "1");
         openDirectory(ApiVersion.V3);
         paste("a=1\nb=2");
-        driver.expect("the reason", () -> driver.showsToast("The clipboard has no copied keys"));
-        driver.choose(AppCommand.IMPORT);
+        selectProperties();
+        driver.expect("the pasted keys", () -> driver.shows("Create 2 keys"));
         driver.click("#import-clipboard");
         selectProperties();
         driver.expect("the text's keys", () -> driver.shows("Create 2 keys"));

@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.CheckMenuItem;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -70,18 +72,11 @@ class MenusTest extends KitWindow {
         driver.robot().interact(copyAs.getItems().getFirst()::fire);
         assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
                 .isEqualTo("second");
-        driver.robot().interact(copyAs.getItems().get(4)::fire);
-        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
-                .contains("etcdctl", "get", "/app/alpha");
-        driver.robot().interact(copyAs.getItems().get(5)::fire);
-        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
-                .endsWith(" put /app/alpha second");
-        driver.robot().interact(copyAs.getItems().get(6)::fire);
-        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
-                .contains("txn", "second");
-        driver.robot().interact(copyAs.getItems().get(7)::fire);
-        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
-                .endsWith("watch /app/alpha");
+        MenuItem command = copyAs.getItems().get(4);
+        assertThat(copyCommand(command, 0)).contains("etcdctl", "get", "/app/alpha");
+        assertThat(copyCommand(command, 1)).endsWith(" put /app/alpha second");
+        assertThat(copyCommand(command, 2)).contains("txn", "second");
+        assertThat(copyCommand(command, 3)).endsWith("watch /app/alpha");
 
         CheckMenuItem bookmark = (CheckMenuItem) driver.menuItem(SearchTool.BOOKMARK);
         driver.press(KeyCode.SHORTCUT, KeyCode.B);
@@ -111,6 +106,15 @@ class MenusTest extends KitWindow {
         driver.click("#dialog-action");
         driver.expect("the confirmation", () -> driver.hasFocus("#production-word"));
         assertThat(driver.texts()).anyMatch(text -> text.startsWith("Changes here go to production"));
+    }
+
+    private String copyCommand(MenuItem item, int operation) {
+        driver.robot().interact(item::fire);
+        ComboBox<?> operations =
+                (ComboBox<?>) driver.usable("#copyCommand-operation").orElseThrow();
+        driver.robot().interact(() -> operations.getSelectionModel().select(operation));
+        driver.press(KeyCode.ENTER);
+        return FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString());
     }
 
     private void runInPalette(String typed, String firstTitle) {

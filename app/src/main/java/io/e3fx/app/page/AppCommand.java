@@ -80,13 +80,10 @@ public record AppCommand(
     public static final AppCommand EXPORT =
             new AppCommand("export", Icon.SAVE, Place.KEYS, Needs.of(Need.READ, KEYS_SHOWN));
     public static final AppCommand IMPORT = new AppCommand("import", Place.KEYS, Needs.of(Need.PUT, Target.ANYWHERE));
-    public static final AppCommand IMPORT_HERE =
-            new AppCommand("importHere", Place.KEYS, Needs.of(Need.PUT, Target.DIRECTORY));
     public static final AppCommand COMPARE_WITH =
             new AppCommand("compareWith", Place.KEYS, Needs.of(Need.READ, CURRENT_REVISION, KEYS_SHOWN));
     public static final AppCommand COMPARE_SELECTED =
             new AppCommand("compareSelected", Place.KEYS, Needs.of(Need.READ, KEYS_SHOWN));
-    public static final AppCommand FILES = new AppCommand("files", Place.PAGE, Needs.of(Need.PUT, Target.ANYWHERE));
     public static final AppCommand START_LOCAL =
             new AppCommand("startLocal", Icon.START, "Shortcut+Shift+L", Place.WINDOW, Needs.NO_DIALOG);
     public static final AppCommand NEW_LOCAL = new AppCommand("newLocal", Place.WINDOW, Needs.NO_DIALOG);
@@ -121,10 +118,9 @@ public record AppCommand(
             new AppCommand("saveValue", Place.PAGE, Needs.of(KEYS_SHOWN, SELECTED_VALUE, LOADED_KEY));
     public static final AppCommand COPY_CURL = new AppCommand(
             "copyCurl", "Shortcut+Alt+C", Place.PAGE, Needs.of(LIVE, CURRENT_REVISION, KEYS_SHOWN, SELECTED_PATH));
-    public static final AppCommand COPY_ETCDCTL =
-            new AppCommand("copyEtcdctl", Place.PAGE, Needs.of(LIVE, CURRENT_REVISION, KEYS_SHOWN, SELECTED_PATH));
-    public static final AppCommand COPY_HTTPIE =
-            new AppCommand("copyHttpie", Place.PAGE, Needs.of(LIVE, CURRENT_REVISION, KEYS_SHOWN, SELECTED_PATH));
+    public static final AppCommand COPY_KEYS = new AppCommand("copyKeys", Place.PAGE, Needs.of(Need.READ, KEYS_SHOWN));
+    public static final AppCommand COPY_COMMAND = new AppCommand(
+            "copyCommand", Place.PAGE, Needs.of(LIVE, CURRENT_REVISION, KEYS_SHOWN, SELECTED_PATH, LOADED_KEY));
     public static final AppCommand GO_TO =
             new AppCommand("goTo", Icon.SEARCH, "Shortcut+L", Place.PAGE, Needs.NO_DIALOG);
     public static final AppCommand FIND =

@@ -20,8 +20,8 @@ public sealed interface Link {
     /** A link to the preview of the keys in a text. Its format is detected, unless it is a script. */
     record ImportText(String text, boolean isScript) implements Link {}
 
-    /** Previews the commands that were pasted among the keys, or else offers to import the text. */
-    record Paste(String text) implements Link {}
+    /** A link to an import whose destination is a directory. */
+    record ImportInto(TreePath directory) implements Link {}
 
     /** Copies a put command for each key, or else offers their export. */
     record CopyPuts(SelectedKeys selection) implements Link {}

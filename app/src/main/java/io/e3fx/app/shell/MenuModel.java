@@ -143,7 +143,7 @@ final class MenuModel {
     private Menu fileMenu() {
         return menu(
                 "file",
-                items(AppCommand.NEW_KEY, AppCommand.NEW_DIRECTORY, AppCommand.NEW_IN_ORDER, AppCommand.FILES),
+                items(AppCommand.NEW_KEY, AppCommand.NEW_DIRECTORY, AppCommand.NEW_IN_ORDER),
                 items(Place.KEYS),
                 items(AppCommand.LOAD_SAMPLES, AppCommand.LOCAL_COPY),
                 items(AppCommand.CONNECT, AppCommand.OPEN_SNAPSHOT, AppCommand.CLOSE_TAB),
@@ -159,7 +159,7 @@ final class MenuModel {
                 List.of(
                         item(AppCommand.COPY_VALUE),
                         item(AppCommand.COPY_PATH),
-                        menu("copyAs", MenuItems.copyAs(this::item))),
+                        menu("copyAs", items(AppCommand.COPY_KEYS, AppCommand.COPY_CURL, AppCommand.COPY_COMMAND))),
                 List.of(menu(
                         "findMenu",
                         items(

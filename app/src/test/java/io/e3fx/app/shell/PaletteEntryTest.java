@@ -69,6 +69,11 @@ class PaletteEntryTest {
         "en, move to, rename",
         "en, Copy to another cluster…, copyTo",
         "en, other api, copyTo",
+        "en, import here, import",
+        "en, Import files as keys, import",
+        "en, HTTPie: watch, copyCommand",
+        "zh-Hans, 导入到此处, import",
+        "zh-Hans, etcdctl：监听, copyCommand",
         "zh-Hans, 移动到, rename",
         "zh-Hans, 复制到其他集群, copyTo",
         "zh-Hans, 复制到另一个 API, copyTo"

@@ -82,6 +82,7 @@ final class DeletedDialog extends PastDialog<Deletions> {
             Page page, TreePath path, ObjLongConsumer<TreePath> travel, BiConsumer<Plan, List<TreePath>> restore) {
 
         super(page, "deleted");
+        restoresKeys();
         this.path = path;
         this.restore = restore;
         this.travel = travel;

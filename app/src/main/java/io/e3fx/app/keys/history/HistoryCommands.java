@@ -98,17 +98,20 @@ public final class HistoryCommands {
     }
 
     /**
-     * Shows the selected key's versions or, for a directory, its deleted keys.
+     * Shows the selected key's versions or, for a directory, the changes below it.
      *
      * @param revision the revision of the version to select, or 0 for the newest
      */
     public void showVersions(long revision) {
         Optional<TreePath> selected = cluster.keys().selectedProperty().get();
         if (selected.filter(path -> !cluster.isDirectory(path)).isEmpty()) {
-            showDeleted(cluster.selectedDirectory());
-            return;
+            new DirectoryHistoryDialog(page, cluster.selectedDirectory(), this::travelTo, this::showVersions).show();
+        } else {
+            showVersions(selected.get(), revision);
         }
-        TreePath key = selected.get();
+    }
+
+    private void showVersions(TreePath key, long revision) {
         JournaledKeys keys = access.asOneEntry(new TaskLabel(Activity.RESTORE, key.toString()));
         new HistoryDialog(page, key, revision, this::travelTo, keys, () -> {
                     cluster.readLive();

@@ -55,7 +55,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
     private final KeyAccess access;
     private final Runnable onRestored;
     private final long firstSelected;
-    private final ListView<Event> changes = list("versions", this::line, HistoryDialog::icon);
+    private final ListView<Event> changes = list("versions", this::line, PastDialog::icon);
     private final ChangeSummaries<Event> summaries;
     private final ObjectProperty<Other> comparedWith = new SimpleObjectProperty<>(Other.PREVIOUS);
     private final ValuePane value;
@@ -78,6 +78,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
             KeyAccess access,
             Runnable onRestored) {
         super(page, "history");
+        restoresKeys();
         this.key = key;
         firstSelected = revision;
         summaries = new ChangeSummaries<>(
@@ -140,12 +141,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
     }
 
     private String line(Event change) {
-        String number = Texts.number(change.revision());
-        String revision = page.cluster()
-                .writeTimes()
-                .text(change.revision())
-                .map(time -> ui.text("seen", number, time))
-                .orElse(number);
+        String revision = revisionText(change.revision());
         String name = ui.text(change.isDelete() ? "DELETE" : change.isCreate() ? "CREATE" : "SET", revision);
         return summaries
                 .of(change)
@@ -191,10 +187,6 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         public void redraw() {
             changes.refresh();
         }
-    }
-
-    private static Icon icon(Event change) {
-        return change.isDelete() ? Icon.DELETE : change.isCreate() ? Icon.ADD_KEY : Icon.EDIT;
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyHistory;
+import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.List;
@@ -71,12 +72,16 @@ abstract class PastDialog<R> extends RequestDialog {
         content().getStyleClass().add("past");
         content().getChildren().addAll(message, progress, searchFurther);
         action().setDisable(true);
-        denyWhen(keysToRestore.flatMap(keys -> page.availability().denial(Need.RESTORE, keys)));
-        writesThrough(page.gate(), Impact.NONE);
         widen();
         resources.add(latest::cancel);
         resources.add(leases::cancel);
         onClosed(resources::close);
+    }
+
+    /** Declares that the dialog's action restores {@link #keysToRestore}. */
+    final void restoresKeys() {
+        denyWhen(keysToRestore.flatMap(keys -> page.availability().denial(Need.RESTORE, keys)));
+        writesThrough(page.gate(), Impact.NONE);
     }
 
     /** Cancels any search in progress and starts a new one. */
@@ -137,6 +142,20 @@ abstract class PastDialog<R> extends RequestDialog {
     final void showFailure(EtcdException failure) {
         showError(page.context().failureMessages().apply(failure));
         action().setDisable(true);
+    }
+
+    /** The number of a revision, with the time at which this page has seen it. */
+    final String revisionText(long revision) {
+        String number = Texts.number(revision);
+        return page.cluster()
+                .writeTimes()
+                .text(revision)
+                .map(time -> page.text("history.seen", number, time))
+                .orElse(number);
+    }
+
+    static Icon icon(Event change) {
+        return change.isDelete() ? Icon.DELETE : change.isCreate() ? Icon.ADD_KEY : Icon.EDIT;
     }
 
     /** A list whose rows have a text and an icon. */

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import javafx.scene.Node;
+import javafx.scene.control.ButtonBar;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -93,6 +94,11 @@ final class DifferencesDialog extends RequestDialog {
         }
         if (side instanceof ClusterSide other && !isReadOnly) {
             addSwap(other);
+        }
+        if (side instanceof FileSide file) {
+            Node asKeys =
+                    addButton(texts.get("import.asKeys"), () -> file.chooseFilesAsKeys(this, directory.getText()));
+            ButtonBar.setButtonUniformSize(asKeys, false);
         }
         fields.getChildren().forEach(field -> HBox.setHgrow(field, Priority.ALWAYS));
         VBox.setVgrow(content(), Priority.ALWAYS);

@@ -28,19 +28,23 @@ import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.Clipboard;
+import javafx.stage.FileChooser;
 import javafx.stage.Window;
 
 /** The side of a comparison that is read from a file, a folder of files or a pasted text. */
@@ -59,12 +63,20 @@ final class FileSide implements ComparisonSide {
     private final Label pastedNote;
     private final ComboBox<Format> format;
     private final TabAddresses addresses;
+    private final BiConsumer<List<Path>, TreePath> storeAsKeys;
+    private final TreePath selectedDirectory;
+    private final Button useSelected;
     private Optional<String> pasted = Optional.empty();
     private Runnable refresh = () -> {};
     private boolean isResetting;
 
-    /** Imports into a directory or, if that is absent, under the keys' full names. */
-    FileSide(Page page, Optional<TreePath> into, TabAddresses addresses) {
+    /**
+     * Imports into a directory or, if that is absent, under the keys' full names.
+     *
+     * @param storeAsKeys previews one key per file in a directory
+     */
+    FileSide(Page page, Optional<TreePath> into, TabAddresses addresses, BiConsumer<List<Path>, TreePath> storeAsKeys) {
+        this.storeAsKeys = storeAsKeys;
         this.addresses = addresses;
         this.into = into;
         cluster = page.cluster();
@@ -84,6 +96,9 @@ final class FileSide implements ComparisonSide {
         pathField.textField().setTooltip(new Tooltip(texts.get("import.kinds")));
         Controls ui = new Controls(texts, "import");
         pathField.getChildren().add(ui.named("clipboard", Nodes.button("", this::readClipboard)));
+        selectedDirectory = cluster.selectedDirectory();
+        useSelected = ui.button("selected", () -> {});
+        useSelected.setTooltip(new Tooltip(selectedDirectory.toString()));
         pastedNote = ui.label("pasted", "field-name");
         format = ui.choice("format", List.of(Format.values()));
         format.valueProperty().subscribe((_, _) -> {
@@ -102,7 +117,23 @@ final class FileSide implements ComparisonSide {
     }
 
     private void readClipboard() {
-        paste(Objects.requireNonNullElse(Clipboard.getSystemClipboard().getString(), ""), Format.DETECT);
+        String text = Objects.requireNonNullElse(Clipboard.getSystemClipboard().getString(), "");
+        paste(text, ImportReader.formatOf(text));
+    }
+
+    /** Asks for files whose contents become values. If the user selects any, their preview replaces the dialog. */
+    void chooseFilesAsKeys(RequestDialog dialog, String directory) {
+        FileChooser chooser = new FileChooser();
+        chooser.setTitle(texts.get("files.title"));
+        List<File> files = chooser.showOpenMultipleDialog(dialog.window());
+        if (files != null) {
+            dialog.close();
+            storeAsKeys.accept(
+                    files.stream().map(File::toPath).toList(),
+                    directory.isBlank()
+                            ? selectedDirectory
+                            : cluster.session().access().path(directory));
+        }
     }
 
     private void reset(Optional<String> text, Format as) {
@@ -128,7 +159,7 @@ final class FileSide implements ComparisonSide {
 
     @Override
     public List<Node> options() {
-        return List.of(pastedNote, format, relativeNames, source.node(), options, setsTtls);
+        return List.of(useSelected, pastedNote, format, relativeNames, source.node(), options, setsTtls);
     }
 
     @Override
@@ -207,6 +238,15 @@ final class FileSide implements ComparisonSide {
 
     @Override
     public void suggestDirectory(StringProperty directory) {
+        String selected = destination(selectedDirectory);
+        directory.subscribe(now -> Nodes.show(useSelected, !selected.isEmpty() && !now.equals(selected)));
+        useSelected.setOnAction(_ -> {
+            pathField.textField().requestFocus();
+            directory.set(selected);
+            if (pasted.isPresent() || pathField.path().isPresent()) {
+                refresh.run();
+            }
+        });
         if (into.isPresent()) {
             directory.set(destination(into.get()));
             return;

@@ -55,7 +55,6 @@ public final class ImportExportTool implements Tool {
                 (page, of) -> new ImportExportTool(page, changes.apply(of), tasks.apply(of), () -> members.apply(of)),
                 AppCommand.EXPORT,
                 AppCommand.IMPORT,
-                AppCommand.IMPORT_HERE,
                 AppCommand.COMPARE_WITH,
                 AppCommand.COMPARE_SELECTED);
     }
@@ -77,16 +76,14 @@ public final class ImportExportTool implements Tool {
         });
         page.scope().add(copying::cancel);
         panes.onLink(Link.CopyPuts.class, link -> copyPuts(KeyScope.of(link.selection())));
-        panes.onLink(Link.Paste.class, link -> paste(link.text()));
+        panes.onLink(Link.ImportInto.class, link -> importFile(Optional.of(link.directory())));
         panes.onLink(Link.ImportText.class, link -> {
             panes.showKeys();
-            importText(link.text(), link.isScript() ? ImportReader.Format.COMMANDS : ImportReader.Format.DETECT);
+            importText(
+                    link.text(), link.isScript() ? ImportReader.Format.COMMANDS : ImportReader.formatOf(link.text()));
         });
         commands.on(AppCommand.EXPORT, () -> export(KeyScope.of(page.cluster().selection())))
                 .on(AppCommand.IMPORT, () -> importFile(Optional.empty()))
-                .on(
-                        AppCommand.IMPORT_HERE,
-                        () -> importFile(Optional.of(page.cluster().selectedDirectory())))
                 .on(AppCommand.COMPARE_WITH, this::compare)
                 .on(AppCommand.COMPARE_SELECTED, this::compareSelected);
         ObjectProperty<Optional<String>> notComparable = new SimpleObjectProperty<>(Optional.empty());
@@ -209,20 +206,6 @@ public final class ImportExportTool implements Tool {
         dialog.show();
     }
 
-    private void paste(String text) {
-        if (text.contains("etcdctl")) {
-            importText(text, ImportReader.Format.COMMANDS);
-        } else if (text.isBlank()) {
-            page.host().warn(page.text("paste.nothing"));
-        } else {
-            page.host()
-                    .warn(
-                            page.text("paste.nothing"),
-                            page.text(AppCommand.IMPORT.textKey()),
-                            () -> page.host().follow(page.cluster(), new Link.ImportText(text, false)));
-        }
-    }
-
     private void importText(String text, ImportReader.Format format) {
         if (page.safeguard().allows(Need.PUT)) {
             importFile(Optional.empty()).paste(text, format);
@@ -230,8 +213,8 @@ public final class ImportExportTool implements Tool {
     }
 
     private FileSide importFile(Optional<TreePath> into) {
-        FileSide side =
-                new FileSide(page, into, TabAddresses.of(page.session().access().endpoints(), members.get()));
+        FileSide side = new FileSide(
+                page, into, TabAddresses.of(page.session().access().endpoints(), members.get()), operations::files);
         show(side, Scope.SOURCE_ONLY, Activity.FILES);
         return side;
     }

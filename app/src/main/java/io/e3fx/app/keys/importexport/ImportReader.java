@@ -28,6 +28,19 @@ record ImportReader(Format format, boolean isV2, TabAddresses addresses, Message
     /** An indented command, or one that follows a table's header, may be part of a value. */
     private static final Pattern SCRIPT = Pattern.compile("(?md)^(?![\\s\"{]).*etcdctl");
 
+    /** How JSON, CSV or YAML begins. */
+    private static final Pattern DATA = Pattern.compile("[{\\[]|key,|---|(?!.*etcdctl).*:(\\s|$)");
+
+    /** Takes a pasted text that mentions etcdctl for a script, unless it begins like data, whose values may do so. */
+    static Format formatOf(String pasted) {
+        boolean isData = pasted.lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .limit(1)
+                .anyMatch(line -> DATA.matcher(line).lookingAt());
+        return !isData && pasted.contains("etcdctl") ? Format.COMMANDS : Format.DETECT;
+    }
+
     ImportSource read(Path file) throws InvalidFileException {
         boolean isScript = format == Format.DETECT ? file.toString().endsWith(".sh") : format == Format.COMMANDS;
         return isScript && !Files.isDirectory(file)

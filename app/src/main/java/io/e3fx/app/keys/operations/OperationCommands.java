@@ -41,13 +41,11 @@ import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournaledKeys;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import javafx.stage.FileChooser;
 
 /** Commands that plan and then move, copy, rename or delete keys of one cluster. Confined to the FX thread. */
 public final class OperationCommands implements TreeDrops, AutoCloseable {
@@ -96,8 +94,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         table.on(AppCommand.RENAME, () -> rename(cluster.selection()))
                 .on(AppCommand.DUPLICATE, () -> duplicate(cluster.selection()))
                 .on(AppCommand.TTL, () -> ttls.ask(cluster.selection()))
-                .on(AppCommand.WRITE, this::write)
-                .on(AppCommand.FILES, this::chooseFiles);
+                .on(AppCommand.WRITE, this::write);
     }
 
     @Override
@@ -189,16 +186,6 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                                         transfer,
                                         count -> progress.accept(
                                                 new ReadProgress(ReadProgress.Stage.LOADING, count, 0)))));
-    }
-
-    /** Asks for files and imports them into the selected directory. */
-    private void chooseFiles() {
-        FileChooser chooser = new FileChooser();
-        chooser.setTitle(text("files.title"));
-        List<File> selected = chooser.showOpenMultipleDialog(host.window());
-        if (selected != null) {
-            files(selected.stream().map(File::toPath).toList(), cluster.selectedDirectory());
-        }
     }
 
     /** Applies a plan as a task, and closes it. Asks first if it will not fit the quota, or the cluster is production. */
@@ -391,7 +378,16 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     /** Pastes text from another program. */
     public void paste(String text) {
-        host.follow(cluster, new Link.Paste(text));
+        if (text.isBlank()) {
+            host.warn(text("paste.nothing"));
+        } else {
+            host.follow(cluster, new Link.ImportText(text, false));
+        }
+    }
+
+    /** Opens the import, with the selected directory as its destination. */
+    public void importIntoSelection() {
+        host.follow(cluster, new Link.ImportInto(cluster.selectedDirectory()));
     }
 
     /** The new path of one source, or the directory for several. At the root of another keyspace, paths are kept. */

@@ -2,13 +2,11 @@ package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
-import io.e3fx.app.page.CopyCommands;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.IconView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Parent;
@@ -99,18 +97,12 @@ public final class MenuItems {
         return item;
     }
 
-    /** Creates the items of the Copy menu in Details. A snapshot has no command lines. */
-    List<MenuItem> copy(boolean isSnapshot) {
+    /** Creates the items of the Copy menu in Details. */
+    List<MenuItem> copy() {
         return separated(List.of(
-                List.of(item(AppCommand.COPY_VALUE), item(AppCommand.COPY_PATH), item(AppCommand.SAVE_VALUE)),
-                isSnapshot ? List.of() : copyAs(this::item)));
-    }
-
-    /** Creates the items of the "Copy as" menu. */
-    public static List<MenuItem> copyAs(Function<AppCommand, MenuItem> item) {
-        return separated(CopyCommands.groups().stream()
-                .map(group -> group.stream().map(item).toList())
-                .toList());
+                List.of(item(AppCommand.COPY_VALUE), item(AppCommand.COPY_PATH)),
+                List.of(item(AppCommand.COPY_KEYS), item(AppCommand.COPY_COMMAND)),
+                List.of(item(AppCommand.SAVE_VALUE))));
     }
 
     /** Concatenates the non-empty groups, with separators between them. */

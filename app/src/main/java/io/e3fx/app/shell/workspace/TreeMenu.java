@@ -7,22 +7,20 @@ import io.e3fx.app.keys.browser.TreeDrops;
 import io.e3fx.app.keys.operations.KeyScope;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.search.Hit;
-import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.shell.workspace.KeyMenus.Subject;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.geometry.Bounds;
@@ -31,7 +29,6 @@ import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
-import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
@@ -52,17 +49,10 @@ final class TreeMenu {
     private static final KeyCombination PASTE = new KeyCodeCombination(KeyCode.V, KeyCombination.SHORTCUT_DOWN);
     private static final KeyCombination MENU = new KeyCodeCombination(KeyCode.F10, KeyCombination.SHIFT_DOWN);
 
-    private enum Subject {
-        KEY,
-        DIRECTORY,
-        SEVERAL
-    }
-
     private final ShownCluster cluster;
     private final OperationCommands operations;
     private final KeyTreeViewModel model;
     private final CommandTable commands;
-    private final MenuItems factory;
     private final TreeClipboard clipboard;
     private final Texts texts;
     private final Map<Subject, ContextMenu> popups = new EnumMap<>(Subject.class);
@@ -85,7 +75,6 @@ final class TreeMenu {
         this.operations = operations;
         this.commands = commands;
         this.texts = texts;
-        factory = new MenuItems(texts, commands);
         this.clipboard = clipboard;
         offerIn(tree.control(), request -> tree.control().keyAt(request.getY()), () -> true);
         tree.control().addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
@@ -160,8 +149,7 @@ final class TreeMenu {
 
     private void show(Node list, double screenX, double screenY) {
         ContextMenu popup = popups.computeIfAbsent(
-                subject(),
-                subject -> new ContextMenu(MenuItems.separated(groups(subject)).toArray(MenuItem[]::new)));
+                subject(), subject -> new KeyMenus(cluster, commands, actions(), texts).of(subject));
         hasNothingToCopy.set(cluster.selection().paths().stream().allMatch(TreePath::isRoot));
         hasNothingToPaste.set(clipboard.isEmpty());
         MenuItems.hideRedundantItems(popup.getItems());
@@ -208,54 +196,7 @@ final class TreeMenu {
                 : Subject.KEY;
     }
 
-    private List<List<MenuItem>> groups(Subject subject) {
-        MenuItem open = item("tree.menu.open", this::open);
-        if (cluster.session().isSnapshot()) {
-            return List.of(
-                    List.of(open, item(AppCommand.OPEN_IN_TAB), item(SearchTool.BELOW)),
-                    comparing(subject),
-                    items(AppCommand.COPY_VALUE, AppCommand.COPY_PATH, AppCommand.SAVE_VALUE),
-                    items(AppCommand.RESTORE_KEYS, AppCommand.COMPARE_WITH, AppCommand.EXPORT),
-                    items(AppCommand.HISTORY, AppCommand.DELETED, AppCommand.BROWSE_REVISION),
-                    folding(subject));
-        }
-        MenuItem delete = item(AppCommand.DELETE);
-        delete.setAccelerator(Shortcuts.DELETE);
-        Menu create = menu(
-                "tree.menu.new",
-                items(AppCommand.NEW_KEY, AppCommand.NEW_DIRECTORY, AppCommand.NEW_IN_ORDER, AppCommand.FILES));
-        Menu copyAs = menu("menu.copyAs", MenuItems.copyAs(this::item));
-        if (subject == Subject.DIRECTORY) {
-            return List.of(
-                    List.of(open, create, menu("tree.menu.find", items(AppCommand.Place.FIND))),
-                    List.of(item(AppCommand.COPY_PATH), copyAs),
-                    clipboardItems(),
-                    items(AppCommand.COMPARE_WITH, AppCommand.EXPORT, AppCommand.IMPORT_HERE),
-                    List.of(
-                            item(AppCommand.RENAME),
-                            item(AppCommand.DUPLICATE),
-                            history(),
-                            more(subject, List.of(item(AppCommand.OPEN_IN_TAB), item(AppCommand.TTL)))),
-                    List.of(delete));
-        }
-        boolean isSeveral = subject == Subject.SEVERAL;
-        MenuItem toFile = item(isSeveral ? AppCommand.EXPORT : AppCommand.SAVE_VALUE);
-        Menu more = more(
-                subject,
-                List.of(
-                        item(AppCommand.EDIT),
-                        item(isSeveral ? AppCommand.SAVE_VALUE : AppCommand.EXPORT),
-                        menu("tree.menu.find", items(AppCommand.Place.FIND))));
-        return List.of(
-                List.of(open, item(AppCommand.OPEN_IN_TAB), create),
-                comparing(subject),
-                List.of(item(AppCommand.COPY_VALUE), item(AppCommand.COPY_PATH), copyAs, toFile),
-                clipboardItems(),
-                List.of(item(AppCommand.RENAME), item(AppCommand.DUPLICATE), item(AppCommand.TTL), history(), more),
-                List.of(delete));
-    }
-
-    private List<MenuItem> clipboardItems() {
+    private KeyMenus.Actions actions() {
         MenuItem cut = item("tree.menu.cut", CUT, this::cut);
         cut.disableProperty().bind(commands.enabledProperty(AppCommand.RENAME).not());
         MenuItem copy = item("tree.menu.copy", COPY, this::copy);
@@ -264,39 +205,7 @@ final class TreeMenu {
         paste.disableProperty()
                 .bind(hasNothingToPaste.or(
                         commands.enabledProperty(AppCommand.NEW_KEY).not()));
-        return List.of(cut, copy, paste);
-    }
-
-    private Menu history() {
-        Menu history = menu(
-                "menu.past",
-                items(AppCommand.HISTORY, AppCommand.DELETED, AppCommand.BROWSE_REVISION, AppCommand.RESTORE_KEYS));
-        history.getItems().addAll(items(AppCommand.Place.PAST));
-        return history;
-    }
-
-    private Menu more(Subject subject, List<MenuItem> first) {
-        MenuItem copyName = item("tree.menu.copyName", () -> TreeClipboard.copyNames(cluster.selection()));
-        List<List<MenuItem>> groups = List.of(
-                first,
-                items(AppCommand.Place.MARK),
-                items(AppCommand.COPY_TO, AppCommand.WRITE),
-                List.of(copyName, item("tree.menu.refresh", this::refresh)),
-                folding(subject));
-        return menu("tree.menu.more", MenuItems.separated(groups));
-    }
-
-    private List<MenuItem> comparing(Subject subject) {
-        return subject == Subject.SEVERAL ? items(AppCommand.COMPARE_SELECTED) : List.of();
-    }
-
-    private List<MenuItem> folding(Subject subject) {
-        if (subject != Subject.DIRECTORY) {
-            return List.of();
-        }
-        return List.of(
-                item("tree.menu.openAll", () -> selectedDirectory().ifPresent(model::openLoaded)),
-                item("tree.menu.closeAll", () -> selectedDirectory().ifPresent(model::closeAll)));
+        return new KeyMenus.Actions(cut, copy, paste, this::open, operations::importIntoSelection);
     }
 
     private void pressed(KeyEvent press) {
@@ -327,43 +236,13 @@ final class TreeMenu {
         }
     }
 
-    private void refresh() {
-        TreePath path = model.selectedProperty().get().orElse(TreePath.ROOT);
-        model.loader().reload(model.isDirectory(path) ? path : path.parent());
-    }
-
     private Optional<TreePath> selectedDirectory() {
         return model.selectedProperty().get().filter(model::isDirectory);
     }
 
-    private List<MenuItem> items(AppCommand.Place place) {
-        return Tools.commands(place).stream().map(this::item).toList();
-    }
-
-    private List<MenuItem> items(AppCommand... group) {
-        return Stream.of(group).map(this::item).toList();
-    }
-
-    private MenuItem item(AppCommand command) {
-        MenuItem item = factory.item(command);
-        command.shortcut().map(Shortcuts::of).ifPresent(item::setAccelerator);
-
-        return item;
-    }
-
     private MenuItem item(String name, KeyCombination keys, Runnable action) {
-        MenuItem item = item(name, action);
+        MenuItem item = Nodes.menuItem(texts.get(name), action);
         item.setAccelerator(keys);
         return item;
-    }
-
-    private Menu menu(String name, List<MenuItem> items) {
-        Menu menu = new Menu(texts.get(name), null, items.toArray(MenuItem[]::new));
-        menu.setMnemonicParsing(false);
-        return menu;
-    }
-
-    private MenuItem item(String name, Runnable action) {
-        return Nodes.menuItem(texts.get(name), action);
     }
 }

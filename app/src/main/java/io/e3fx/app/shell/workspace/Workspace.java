@@ -50,7 +50,6 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
-import javafx.scene.control.MenuItem;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -165,7 +164,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 ttlPane(context),
                 cluster.session().pastRevisions().map(revisions -> recentHistory(revisions, keyCommands, context)),
                 cluster.session().access(),
-                copyItems(),
+                new MenuItems(texts, commands).copy(),
                 context.background().mailbox());
         cluster.onRecovery(detailsView::recover);
         membersView = new MemberStrip(
@@ -391,10 +390,6 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 commands.bind(AppCommand.HISTORY, showAll));
         cluster.onWatchUpdates(_ -> pane.updateTimes());
         return pane;
-    }
-
-    private List<MenuItem> copyItems() {
-        return new MenuItems(texts, commands).copy(isSnapshot());
     }
 
     private SnapshotStrip snapshotStrip(SnapshotSummary snapshot, PageContext context, PagesHost host) {

@@ -10,6 +10,7 @@ import io.e3fx.launcher.cluster.UserCaches;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.os.LowPriority;
 import io.e3fx.os.OperatingSystem;
+import io.e3fx.os.Processes;
 import java.io.IOException;
 import java.lang.module.ModuleFinder;
 import java.nio.channels.FileChannel;
@@ -271,6 +272,6 @@ public final class MakeCaches {
     }
 
     private static void killDescendants() {
-        ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+        Processes.kill(ProcessHandle.current().descendants().toList());
     }
 }

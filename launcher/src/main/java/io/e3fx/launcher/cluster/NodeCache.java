@@ -16,6 +16,7 @@ import io.e3fx.client.v2.Health;
 import io.e3fx.client.v2.ReadOption;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Digests;
 import io.e3fx.launcher.cluster.logs.LogTail;
 import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
@@ -26,6 +27,7 @@ import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.os.Processes;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -147,7 +149,7 @@ public final class NodeCache {
      * Creates the cache by starting three members and profiling one of them under {@code traffic}. Blocks.
      *
      * @param runtime the runtime to train
-     * @param scratch an empty directory, which the caller must clean up
+     * @param scratch an empty directory, which the caller must clean up. The members have exited by then.
      * @param warnings receives a message for each step of the training that is skipped
      * @return the runtime with the cache
      * @throws ClusterException if training fails; members then start without a cache, but more slowly
@@ -177,12 +179,12 @@ public final class NodeCache {
             // Move to a temporary name first. A move between file systems copies the file, and a starting member must
             // not see a partial copy.
             Path staged = Files.move(output, folder.resolve("node.tmp"), StandardCopyOption.REPLACE_EXISTING);
-            Files.move(staged, file, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.rename(staged, file, StandardCopyOption.ATOMIC_MOVE);
             return runtime.withCache(file);
         } catch (IOException | EtcdException e) {
             throw new ClusterException("cannot create the AOT cache for members: " + e.getMessage(), e);
         } finally {
-            training.processes.forEach(Process::destroyForcibly);
+            Processes.kill(training.processes.stream().map(Process::toHandle).toList());
         }
     }
 

@@ -45,9 +45,13 @@ final class NodeCacheIT {
             new Training(Duration.ofMillis(50)).run(member, leader);
         };
         List<String> skipped = new ArrayList<>();
+        List<ProcessHandle> earlier = ProcessHandle.current().children().toList();
 
         NodeRuntime cached = NodeCache.make(runtime, scratch, timesOutOnce, skipped::add);
 
+        assertThat(ProcessHandle.current().children())
+                .as("members that still have files in the scratch folder")
+                .isSubsetOf(earlier);
         assertThat(skipped).isEmpty();
         Path file = cached.cache().orElseThrow();
         assertThat(file)

@@ -4,12 +4,10 @@ import io.e3fx.os.OperatingSystem;
 import java.io.Closeable;
 import java.io.FilterOutputStream;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.CopyOption;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -26,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AtomicFile implements Closeable {
     private static final boolean IS_WINDOWS = OperatingSystem.current().isWindows();
-    private static final int RENAME_PAUSE_MILLIS = 20;
 
     /**
      * Large files are synced in steps of this size, because a single fsync of a whole snapshot would delay the fsyncs
@@ -175,39 +172,21 @@ public final class AtomicFile implements Closeable {
      */
     public static void rename(Path source, Path target, CopyOption... options) throws IOException {
         if (IS_WINDOWS) {
-            retry(() -> Files.move(source, target, options), target, 100);
+            retry(() -> Files.move(source, target, options), target, BlockedFiles.MAX_ATTEMPTS);
         } else {
             Files.move(source, target, options);
         }
     }
 
-    @FunctionalInterface
-    interface Rename {
-        void run() throws IOException;
-    }
-
-    static void retry(Rename rename, Path target, int maxAttempts) throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                rename.run();
-                return;
-            } catch (FileSystemException e) {
-                // Retry only denied access and Windows sharing violations. Java reports a sharing violation as a plain
-                // FileSystemException.
-                if (!(e instanceof AccessDeniedException) && e.getClass() != FileSystemException.class) {
-                    throw e;
-                }
-                if (attempt == maxAttempts) {
-                    String reason = e.getReason() == null ? "read-only or open in another program" : e.getReason();
-                    throw new BlockedException("cannot replace " + target + ": " + reason, e);
-                }
+    static void retry(BlockedFiles.Operation rename, Path target, int maxAttempts) throws IOException {
+        try {
+            BlockedFiles.retry(rename, BlockedFiles::isBlocked, maxAttempts);
+        } catch (FileSystemException e) {
+            if (!BlockedFiles.isBlocked(e)) {
+                throw e;
             }
-            try {
-                Thread.sleep(RENAME_PAUSE_MILLIS);
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while replacing " + target);
-            }
+            String reason = e.getReason() == null ? "read-only or open in another program" : e.getReason();
+            throw new BlockedException("cannot replace " + target + ": " + reason, e);
         }
     }
 }

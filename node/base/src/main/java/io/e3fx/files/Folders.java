@@ -1,9 +1,11 @@
 package io.e3fx.files;
 
+import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -16,6 +18,8 @@ import java.util.Set;
 
 /** Creates, measures and deletes directories. */
 public final class Folders {
+    private static final boolean IS_WINDOWS = OperatingSystem.current().isWindows();
+
     private Folders() {}
 
     /** Creates a directory and its missing parents with mode 0700, as etcd does. Existing ones are unchanged. */
@@ -33,14 +37,29 @@ public final class Folders {
         }
     }
 
-    /** Deletes a file, or a directory with its contents, if it exists. Does not follow symbolic links. */
+    /**
+     * Deletes a file, or a directory with its contents, if it exists. Does not follow symbolic links. On Windows, retries
+     * for two seconds while a file is open.
+     */
     public static void delete(Path path) throws IOException {
+        // On Windows, a deleted file may stay in its directory until it is closed.
+        BlockedFiles.retry(
+                () -> deleteWithoutWaiting(path),
+                failure -> BlockedFiles.isBlocked(failure) || failure instanceof DirectoryNotEmptyException,
+                IS_WINDOWS ? BlockedFiles.MAX_ATTEMPTS : 1);
+    }
+
+    /** For a caller that tries again later. */
+    static void deleteWithoutWaiting(Path path) throws IOException {
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
             try (DirectoryStream<Path> children = Files.newDirectoryStream(path)) {
                 for (Path child : children) {
-                    delete(child);
+                    deleteWithoutWaiting(child);
                 }
             }
+        } else if (IS_WINDOWS && Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+            // Windows does not delete a read-only file, such as an AOT cache.
+            var _ = path.toFile().setWritable(true);
         }
         Files.deleteIfExists(path);
     }

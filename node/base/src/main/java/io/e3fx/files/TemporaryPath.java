@@ -161,10 +161,13 @@ public final class TemporaryPath implements Closeable {
         }
     }
 
-    /** Closes without failing. Windows cannot delete an open file, which then goes with the next call or on exit. */
-    public void tryDelete() {
+    /** Closes without failing or waiting. A file that Windows keeps open goes with the next call or on exit. */
+    public synchronized void tryDelete() {
         try {
-            close();
+            if (lock != null) {
+                Folders.deleteWithoutWaiting(path);
+                release(lock);
+            }
         } catch (IOException _) {
             deleteOnExit();
         }
@@ -173,11 +176,14 @@ public final class TemporaryPath implements Closeable {
     /** Deletes the path. Never repeats a successful delete, because another user may since have taken the name. */
     @Override
     public synchronized void close() throws IOException {
-        if (lock == null) {
-            return;
+        if (lock != null) {
+            Folders.delete(path);
+            release(lock);
         }
-        Folders.delete(path);
-        lock.close();
+    }
+
+    private void release(FileChannel held) throws IOException {
+        held.close();
         lock = null;
         Files.deleteIfExists(lockFile(path));
         if (exitHook != null) {
@@ -218,7 +224,7 @@ public final class TemporaryPath implements Closeable {
                     return;
                 }
                 if (existed && belongsTo(path, user)) {
-                    Folders.delete(path);
+                    Folders.deleteWithoutWaiting(path);
                 }
                 Files.delete(file);
             }

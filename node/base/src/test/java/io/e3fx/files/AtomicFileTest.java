@@ -110,7 +110,7 @@ class AtomicFileTest {
     @Test
     void retriesBlockedRenameBeforeFailing() throws Exception {
         AtomicInteger attempts = new AtomicInteger();
-        AtomicFile.Rename blockedThreeTimes = () -> {
+        BlockedFiles.Operation blockedThreeTimes = () -> {
             if (attempts.incrementAndGet() % 4 != 0) {
                 throw new AccessDeniedException("half");
             }

@@ -1,9 +1,8 @@
 package io.e3fx.launcher.cli.terminal;
 
+import io.e3fx.os.Processes;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Stops a program that the user gave to a command, with its descendants. Stateless. */
@@ -27,7 +26,7 @@ public final class ChildProcesses {
     /** Gives the processes time to exit after this process has received a signal, and then terminates them. */
     public static void stopAfterSignal(Process process, Console console) {
         List<ProcessHandle> tree = withDescendants(List.of(process.toHandle()));
-        awaitExit(tree, console.isTerminal() ? TERMINATE_AFTER_CTRL_C : TERMINATE_AFTER);
+        Processes.awaitExit(tree, console.isTerminal() ? TERMINATE_AFTER_CTRL_C : TERMINATE_AFTER);
         terminate(tree);
     }
 
@@ -35,7 +34,7 @@ public final class ChildProcesses {
     public static void terminate(List<ProcessHandle> processes) {
         List<ProcessHandle> tree = withDescendants(processes);
         tree.forEach(ProcessHandle::destroy);
-        awaitExit(tree, KILL_AFTER);
+        Processes.awaitExit(tree, KILL_AFTER);
         withDescendants(tree).forEach(ProcessHandle::destroyForcibly);
     }
 
@@ -45,12 +44,5 @@ public final class ChildProcesses {
                 .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
                 .distinct()
                 .toList();
-    }
-
-    private static void awaitExit(List<ProcessHandle> processes, Duration timeout) {
-        CompletableFuture.allOf(processes.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
-                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .exceptionally(_ -> null)
-                .join();
     }
 }

@@ -24,6 +24,8 @@ public enum WindowsConsole {
     ERROR(-12);
 
     private static final int ENABLE_ECHO_INPUT = 4;
+    private static final int ENABLE_PROCESSED_OUTPUT = 1;
+    private static final int ENABLE_VIRTUAL_TERMINAL_PROCESSING = 4;
     private static final int MAX_READ_CHARS = 8192;
 
     private final int device;
@@ -39,12 +41,22 @@ public enum WindowsConsole {
 
     /** Shows or hides what the user types. Returns whether that succeeded. */
     public static boolean setEcho(boolean isOn) {
+        return INPUT.setFlags(ENABLE_ECHO_INPUT, isOn);
+    }
+
+    /**
+     * Makes the console interpret escape sequences, which the classic console otherwise prints. Returns false if it
+     * cannot, as with its option "Use legacy console". The mode belongs to the screen, so it covers standard error too.
+     */
+    public static boolean enableAnsi() {
+        return OUTPUT.setFlags(ENABLE_PROCESSED_OUTPUT | ENABLE_VIRTUAL_TERMINAL_PROCESSING, true);
+    }
+
+    private boolean setFlags(int flags, boolean isOn) {
         try {
-            int hidden = INPUT.mode().orElseThrow() & ~ENABLE_ECHO_INPUT;
-            int mode = isOn ? hidden | ENABLE_ECHO_INPUT : hidden;
-            return (int) Kernel32.link("SetConsoleMode", JAVA_INT, ADDRESS, JAVA_INT)
-                            .invokeExact(INPUT.handle(), mode)
-                    != 0;
+            int others = mode().orElseThrow() & ~flags;
+            int wanted = isOn ? others | flags : others;
+            return (int) Kernel32.SET_MODE.invokeExact(handle(), wanted) != 0;
         } catch (Throwable _) {
             return false;
         }
@@ -112,6 +124,7 @@ public enum WindowsConsole {
     private static final class Kernel32 {
         static final MethodHandle GET_HANDLE = link("GetStdHandle", ADDRESS, JAVA_INT);
         static final MethodHandle GET_MODE = link("GetConsoleMode", JAVA_INT, ADDRESS, ADDRESS);
+        static final MethodHandle SET_MODE = link("SetConsoleMode", JAVA_INT, ADDRESS, JAVA_INT);
         static final MethodHandle READ = link("ReadConsoleW", JAVA_INT, ADDRESS, ADDRESS, JAVA_INT, ADDRESS, ADDRESS);
         static final MethodHandle WRITE = link("WriteConsoleW", JAVA_INT, ADDRESS, ADDRESS, JAVA_INT, ADDRESS, ADDRESS);
 

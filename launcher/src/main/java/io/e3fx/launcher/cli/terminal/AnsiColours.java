@@ -34,10 +34,10 @@ public final class AnsiColours {
         this.coloured = coloured;
     }
 
-    /** Enables colours on a terminal, unless NO_COLOR (https://no-color.org) is set or TERM is "dumb". */
+    /** Enables colours on a terminal that has them, unless NO_COLOR (https://no-color.org) is set or TERM is "dumb". */
     public static AnsiColours of(Console console, Map<String, String> environment) {
         boolean forbidden = !environment.getOrDefault("NO_COLOR", "").isEmpty();
-        return new AnsiColours(console.isTerminal() && !forbidden && !isDumb(environment));
+        return new AnsiColours(canMoveCursor(console, environment) && !forbidden);
     }
 
     /** The colours of help. On Windows, picocli alone would take TERM=xterm as proof of a terminal, even for a pipe. */
@@ -47,11 +47,8 @@ public final class AnsiColours {
 
     /** Returns whether the terminal supports cursor movement, so that lines can be redrawn. */
     public static boolean canMoveCursor(Console console, Map<String, String> environment) {
-        return console.isTerminal() && !isDumb(environment);
-    }
-
-    private static boolean isDumb(Map<String, String> environment) {
-        return environment.getOrDefault("TERM", "").equals("dumb");
+        return console.understandsAnsi()
+                && !environment.getOrDefault("TERM", "").equals("dumb");
     }
 
     /** The result must be printed through {@link Console#out}, {@link Console#err} or {@link TerminalText#render}. */

@@ -1,8 +1,10 @@
 package io.e3fx.launcher.cli.terminal;
 
 import io.e3fx.os.NativeText;
+import io.e3fx.os.OperatingSystem;
 import io.e3fx.os.UserCommand;
 import io.e3fx.os.WindowsConsole;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import java.util.Optional;
 public final class Console {
 
     private static final int MAX_PASSWORD_BYTES = 4096;
+    private static final int BUFFER_BYTES = 1 << 16;
 
     private final InputStream in;
     private final PrintStream out;
@@ -25,13 +28,20 @@ public final class Console {
     private final PrintStream textErr;
     private final boolean ofProcess;
     private final boolean terminal;
+    private final boolean understandsAnsi;
 
     /** Creates a console that is not a terminal. */
     public Console(InputStream in, PrintStream out, PrintStream err) {
-        this(in, out, err, false, false);
+        this(in, out, err, false, false, false);
     }
 
-    Console(InputStream in, PrintStream out, PrintStream err, boolean ofProcess, boolean terminal) {
+    Console(
+            InputStream in,
+            PrintStream out,
+            PrintStream err,
+            boolean ofProcess,
+            boolean terminal,
+            boolean understandsAnsi) {
         this.in = in;
         this.out = new LineFeedStream(out);
         this.err = new LineFeedStream(err);
@@ -39,18 +49,16 @@ public final class Console {
         this.textErr = TerminalText.rendering(this.err);
         this.ofProcess = ofProcess;
         this.terminal = terminal;
+        this.understandsAnsi = understandsAnsi;
     }
 
     /** Uses the process's standard streams. Output is UTF-8 regardless of the locale. */
     public static Console ofProcess() {
-        return new Console(
-                System.in,
-                System.out,
-                System.err,
-                true,
-                Optional.ofNullable(System.console())
-                        .filter(java.io.Console::isTerminal)
-                        .isPresent());
+        boolean terminal = Optional.ofNullable(System.console())
+                .filter(java.io.Console::isTerminal)
+                .isPresent();
+        boolean understandsAnsi = terminal && (!OperatingSystem.current().isWindows() || WindowsConsole.enableAnsi());
+        return new Console(System.in, System.out, System.err, true, terminal, understandsAnsi);
     }
 
     public InputStream in() {
@@ -72,6 +80,11 @@ public final class Console {
         return out;
     }
 
+    /** Returns a buffer for {@link #rawOut}, which saves a system call for each line. The caller must flush it. */
+    public PrintStream bufferedRawOut() {
+        return new LineFeedStream(new BufferedOutputStream(out, BUFFER_BYTES), false);
+    }
+
     PrintStream rawErr() {
         return err;
     }
@@ -81,9 +94,14 @@ public final class Console {
         return ofProcess;
     }
 
-    /** Returns whether input and output are attached to a terminal, which allows prompts and colours. */
+    /** Returns whether input and output are attached to a terminal, which allows prompts. */
     public boolean isTerminal() {
         return terminal;
+    }
+
+    /** Returns whether this is a terminal that interprets escape sequences. Windows' legacy console prints them. */
+    boolean understandsAnsi() {
+        return understandsAnsi;
     }
 
     /**

@@ -9,7 +9,11 @@ import org.jspecify.annotations.Nullable;
 class LineFeedStream extends PrintStream {
 
     LineFeedStream(OutputStream target) {
-        super(target, true, StandardCharsets.UTF_8);
+        this(target, true);
+    }
+
+    LineFeedStream(OutputStream target, boolean flushesEachLine) {
+        super(target, flushesEachLine, StandardCharsets.UTF_8);
     }
 
     @Override

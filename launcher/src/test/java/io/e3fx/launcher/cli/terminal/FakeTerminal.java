@@ -8,6 +8,11 @@ public final class FakeTerminal {
     private FakeTerminal() {}
 
     public static Console of(InputStream in, PrintStream out, PrintStream err) {
-        return new Console(in, out, err, false, true);
+        return new Console(in, out, err, false, true, true);
+    }
+
+    /** Like Windows' legacy console, this one would print an escape sequence as text. */
+    static Console withoutAnsi(InputStream in, PrintStream out, PrintStream err) {
+        return new Console(in, out, err, false, true, false);
     }
 }

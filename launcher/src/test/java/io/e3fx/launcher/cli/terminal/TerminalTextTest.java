@@ -26,6 +26,15 @@ class TerminalTextTest {
     }
 
     @Test
+    void sendsNoSequencesToConsoleThatWouldPrintThem() {
+        Console legacy = FakeTerminal.withoutAnsi(InputStream.nullInputStream(), stream, stream);
+        legacy.out().println(AnsiColours.of(legacy, Map.of()).paint(AnsiColours.Tone.GOOD, "healthy"));
+
+        assertThat(printed.toString(UTF_8)).isEqualTo("healthy\n");
+        assertThat(AnsiColours.canMoveCursor(legacy, Map.of())).isFalse();
+    }
+
+    @Test
     void keepsRowsWholeAndAligned() {
         Table table = new Table("A", "B");
         table.row(List.of(Table.Cell.of("\n\033"), Table.Cell.of("b")));

@@ -6,9 +6,7 @@ import io.e3fx.client.v2.Action;
 import io.e3fx.client.v2.V2Node;
 import io.e3fx.client.v2.V2Response;
 import io.e3fx.launcher.cli.terminal.Console;
-import java.io.BufferedOutputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -22,10 +20,6 @@ import java.util.Optional;
 public record Output(Console console, String format) {
 
     static final String SIMPLE = "simple";
-
-    // The size of the output buffer for listings. A listing may have a million keys, and unbuffered output needs a
-    // system call for each.
-    private static final int BUFFER_BYTES = 1 << 16;
 
     boolean isSimple() {
         return format.equals(SIMPLE);
@@ -59,8 +53,7 @@ public record Output(Console console, String format) {
             printNode(reply);
             return;
         }
-        PrintStream out = new PrintStream(
-                new BufferedOutputStream(console.rawOut(), BUFFER_BYTES), false, StandardCharsets.UTF_8);
+        PrintStream out = console.bufferedRawOut();
         V2Node root = reply.value();
         Deque<V2Node> next = new ArrayDeque<>();
         if (root.isDirectory()) {

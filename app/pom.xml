@@ -137,8 +137,16 @@
     </plugins>
   </build>
 
-  <!-- These extend the parent's profiles. The display and pictures profiles use a real display instead of the headless platform. -->
+  <!-- All but the first extend the parent's profiles. The display and pictures profiles use a real display instead of the headless platform. -->
   <profiles>
+    <!-- Only a JDK for Windows has the module that reads the system's CA certificates. -->
+    <profile>
+      <id>windows</id>
+      <activation><os><family>windows</family></os></activation>
+      <properties>
+        <test.moduleArgs>@src/main/jvm/own-javafx.options --add-modules=jdk.httpserver,jdk.crypto.mscapi</test.moduleArgs>
+      </properties>
+    </profile>
     <!-- Benchmarks use the same garbage collector as the app. -->
     <profile><id>bench</id><properties><test.forks>1</test.forks><test.argLine>-Dglass.platform=Headless -Dprism.order=sw -XX:+UseG1GC -XX:MaxGCPauseMillis=50 -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</test.argLine></properties></profile>
     <profile><id>display</id><properties><test.forks>1</test.forks><test.argLine>-Dprism.order=sw</test.argLine></properties></profile>

@@ -40,6 +40,7 @@ public enum ExternalProgram {
     LOCALEDEF("localedef", "locales"),
     OPENSSL("openssl", "openssl", new Probe("3 or newer", "^OpenSSL [3-9]", "version")),
     PATRONI("patroni", "patroni"),
+    PERL("perl", "perl-base"),
     PS("ps", "procps"),
     PYTEST("python3", "python3-etcd3 python3-pytest", Probe.imports("etcd3, pytest")),
     PYTHON_ETCD("python3", "python3-etcd", Probe.imports("etcd")),

@@ -60,8 +60,9 @@ class RequestTextTest {
                 .gateway("echo", "post", "", "\"");
         String stubs = "stty() { :; }; head() { echo 'p&w'; }; post() { cat >&2; }; ";
 
-        assertThat(words("\"$(exec 2>&1; " + stubs + script + ")\""))
-                .containsExactly("Password of r&d/\\n%s: \n{\"name\":\"r\\u0026d/\\\\n%s\",\"password\":\"p&w\"}");
+        // Not through a quoted substitution, in which macOS's bash 3.2 would expand the script's braces.
+        assertThat(outputOf("exec 2>&1; " + stubs + script).strip())
+                .isEqualTo("Password of r&d/\\n%s: \n{\"name\":\"r\\u0026d/\\\\n%s\",\"password\":\"p&w\"}");
     }
 
     @Test
@@ -346,13 +347,18 @@ class RequestTextTest {
     }
 
     private static List<String> words(String line) throws IOException, InterruptedException {
-        Process sh = new ProcessBuilder("sh", "-c", "printf '%s\\0' " + line)
+        List<String> words =
+                new ArrayList<>(List.of(outputOf("printf '%s\\0' " + line).split("\0", -1)));
+        words.removeLast();
+        return words;
+    }
+
+    private static String outputOf(String script) throws IOException, InterruptedException {
+        Process sh = new ProcessBuilder("sh", "-c", script)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         String out = new String(sh.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(sh.waitFor()).isZero();
-        List<String> words = new ArrayList<>(List.of(out.split("\0", -1)));
-        words.removeLast();
-        return words;
+        return out;
     }
 }

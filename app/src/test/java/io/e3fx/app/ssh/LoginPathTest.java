@@ -38,8 +38,10 @@ class LoginPathTest {
         // fish would otherwise generate its completions in the background, and outlive the test.
         Files.createDirectories(home.resolve(".local/share/fish/generated_completions"));
         Files.createDirectories(home.resolve(".cache/fish/generated_completions"));
-        Path withHome =
-                script("shell", "exec env -i HOME='" + home + "' PATH=/usr/bin:/bin '" + shell.path() + "' \"$@\"");
+        // Like the app, the shell must have no terminal, or it would take over Maven's. macOS has no setsid program.
+        String detached =
+                "'" + ExternalProgram.PERL.path() + "' -MPOSIX -e 'setsid; exec @ARGV' '" + shell.path() + "'";
+        Path withHome = script("shell", "exec env -i HOME='" + home + "' PATH=/usr/bin:/bin " + detached + " \"$@\"");
 
         Process process = fromFinder(withHome, TIMEOUT).builder(COMMAND).start();
 

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -286,6 +287,13 @@ public final class DataFolder implements AutoCloseable {
 
     /** Describes the failure and the affected file for the user. */
     static String reason(FileSystemException e) {
+        // If a parent is a file, Windows reports a missing path, and the other systems name the path below that file.
+        Path failed = Path.of(Objects.requireNonNullElse(e.getFile(), ""));
+        for (Path path = failed.getParent(); path != null; path = path.getParent()) {
+            if (Files.isRegularFile(path)) {
+                return "not a directory (" + path + ")";
+            }
+        }
         String type = switch (e) {
             case AccessDeniedException _ -> "permission denied";
             case FileAlreadyExistsException _ -> "not a directory";

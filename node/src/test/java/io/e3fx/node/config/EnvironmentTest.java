@@ -3,6 +3,7 @@ package io.e3fx.node.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -42,7 +43,7 @@ class EnvironmentTest {
         var config = run(Map.of("ETCD_NAME", "x"), "--data-dir", "/d").config();
 
         assertThat(config.name()).isEqualTo("x");
-        assertThat(config.storage().dataDir()).hasToString("/d");
+        assertThat(config.storage().dataDir()).isEqualTo(Path.of("/d"));
     }
 
     @Test
@@ -77,7 +78,7 @@ class EnvironmentTest {
                 "ETCD_LISTEN_PEER_URLS | foo | invalid value \"foo\" for ETCD_LISTEN_PEER_URLS: URL scheme must be http, https, unix, or unixs: foo.",
                 "ETCD_HEARTBEAT_INTERVAL | 0 | --heartbeat-interval must be >0 (set to 0ms).",
                 "ETCD_LISTEN_CLIENT_URLS | http://127.0.0.1:1 | --advertise-client-urls is required when --listen-client-urls is set explicitly.",
-                "ETCD_CONFIG_FILE | /nosuch/x.yml | open /nosuch/x.yml: no such file or directory.",
+                "ETCD_CONFIG_FILE | nosuch.yml | open nosuch.yml: no such file or directory.",
                 "ETCD_PROXY | on | --proxy cannot be used: proxy mode is not supported; every member accepts every request."
             })
     void invalidVariableExitsWithStatus1(String variable, String value, String reason) {

@@ -222,7 +222,16 @@ class DataFolderTest {
     void rejectsFileAsDataDirectory() throws Exception {
         Files.createDirectories(dataDir.getParent());
         Files.createFile(dataDir);
-        assertRejected(new Flags("a", "t", PAIR), "cannot use data directory " + dataDir + ": ", "a directory");
+        assertRejected(
+                new Flags("a", "t", PAIR),
+                "cannot use data directory " + dataDir + ": not a directory (" + dataDir + ")");
+    }
+
+    @Test
+    void rejectsFileAboveDataDirectory() throws Exception {
+        Path file = Files.createFile(dataDir.getParent());
+        assertRejected(
+                new Flags("a", "t", PAIR), "cannot use data directory " + dataDir + ": not a directory (" + file + ")");
     }
 
     @Test

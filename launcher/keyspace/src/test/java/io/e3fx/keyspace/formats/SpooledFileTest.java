@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
+import java.io.StringWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -68,7 +69,9 @@ class SpooledFileTest {
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
             byte[] bytes = ("\uFEFF" + part.repeat(20_000)).getBytes(charset);
             try (BufferedReader in = new TextFile(() -> new ByteArrayInputStream(bytes)).open()) {
-                assertThat(in.readAllAsString()).isEqualTo(UserFiles.text(bytes));
+                StringWriter text = new StringWriter();
+                in.transferTo(text);
+                assertThat(text.toString()).isEqualTo(UserFiles.text(bytes));
             }
         }
     }

@@ -87,10 +87,10 @@ class ConnectionTest {
 
     @Test
     void reportsMissingCertificateFiles() {
-        assertThat(ctl("", "--ca-file", "/no/such.pem", "ls"))
-                .isEqualTo(new CommandRun(1, "", "open /no/such.pem: no such file or directory\n"));
-        assertThat(ctl("", "--cert-file", "/no/such.pem", "ls"))
-                .isEqualTo(new CommandRun(1, "", "open /no/such.pem: no such file or directory\n"));
+        assertThat(ctl("", "--ca-file", "nosuch.pem", "ls"))
+                .isEqualTo(new CommandRun(1, "", "open nosuch.pem: no such file or directory\n"));
+        assertThat(ctl("", "--cert-file", "nosuch.pem", "ls"))
+                .isEqualTo(new CommandRun(1, "", "open nosuch.pem: no such file or directory\n"));
         assertThat(ctl("", "--cert-file", "client/src/test/resources/tls/client-ec.pem", "ls")
                         .err())
                 .contains("a certificate and its key are both required");

@@ -77,7 +77,7 @@ class ArchitectureTest {
                 ui.value
             keys.operations: copyas format keys.browser keys.editor keys.tree keys.undo page session.. ui ui.diff \
                 ui.value v2
-            keys.search: format keys.browser keys.editor keys.operations keys.tree page session.. ui ui.text \
+            keys.search: format keys.browser keys.drafts keys.editor keys.operations keys.tree page session.. ui ui.text \
                 ui.value
             keys.tabs: keys.drafts keys.editor keys.tree page session.connection ui ui.diff
             keys.tree: format session.. ui

@@ -143,6 +143,7 @@ class SelectionModelTest extends KitWindow {
         } else if (canWriteKeys() && targets().size() == 1) {
             driver.choose(AppCommand.COPY_TO);
             driver.enter("#transfer-place", "/dir0/key" + nextCopy++);
+            driver.click("#dialog-action");
             task = Optional.of(cluster.traffic().holdNextResponse(SentRequest::isWrite));
             driver.click("#dialog-action");
         }

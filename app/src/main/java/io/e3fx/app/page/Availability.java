@@ -144,6 +144,11 @@ public final class Availability {
         return denial(need).map(reason -> reason.or(() -> forbidden));
     }
 
+    /** Whether the user's roles permit writing the key, as far as they are known. */
+    public boolean mayWrite(TreePath key) {
+        return permissions.permits(key);
+    }
+
     public ObservableValue<Boolean> denied(Need need) {
         return denial(need).map(Optional::isPresent);
     }

@@ -1,11 +1,14 @@
 package io.e3fx.app.ui;
 
 import java.io.UncheckedIOException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import javafx.beans.property.ReadOnlyIntegerProperty;
@@ -26,7 +29,8 @@ public final class PagedList<T> extends ObservableListBase<Integer> {
     private final IntFunction<T> read;
     private final SequencedMap<Integer, List<T>> pages = new LinkedHashMap<>(16, 0.75f, true);
     private final ReadOnlyIntegerWrapper loads = new ReadOnlyIntegerWrapper();
-    private boolean isLoading;
+    private final Set<Integer> stalePages = new HashSet<>();
+    private OptionalInt loadingPage = OptionalInt.empty();
 
     /**
      * Creates the list, and starts to load its first page.
@@ -44,11 +48,18 @@ public final class PagedList<T> extends ObservableListBase<Integer> {
     public Optional<T> row(int index) {
         int number = index / PAGE_ROWS;
         // Nothing is queued, so the pages that the user has scrolled past are never read.
-        if (!isLoading && !pages.containsKey(number)) {
+        if (loadingPage.isEmpty() && (stalePages.contains(number) || !pages.containsKey(number))) {
             load(number);
         }
         List<T> page = pages.getOrDefault(number, List.of());
         return index % PAGE_ROWS < page.size() ? Optional.of(page.get(index % PAGE_ROWS)) : Optional.empty();
+    }
+
+    /** Reads the rows again when they are next asked for. Until then, they keep their old content. */
+    public void refresh() {
+        stalePages.addAll(pages.keySet());
+        loadingPage.ifPresent(stalePages::add);
+        loads.set(loads.get() + 1);
     }
 
     /** Changes whenever a page has been loaded. */
@@ -57,9 +68,10 @@ public final class PagedList<T> extends ObservableListBase<Integer> {
     }
 
     private void load(int number) {
-        isLoading = true;
+        loadingPage = OptionalInt.of(number);
+        stalePages.remove(number);
         background.run(() -> readPage(number * PAGE_ROWS), page -> {
-            isLoading = false;
+            loadingPage = OptionalInt.empty();
             pages.put(number, page);
             if (pages.size() > MAX_PAGES) {
                 pages.pollFirstEntry();

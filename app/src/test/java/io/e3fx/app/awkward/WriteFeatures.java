@@ -268,12 +268,18 @@ final class WriteFeatures {
         }
         cluster.deletePrefix("/app/dir/");
         List.of("/app/edited", "/app/later", "/app/private/key").forEach(name -> cluster.put(name, "later"));
+        Set<String> current = cell.readable("/app").keySet();
         try (SnapshotSession backup = SnapshotSession.open(file, TreePath.SLASH, cell.clock(), _ -> {})) {
             check(
                     () -> applyAll(
-                            planner().compareSnapshot(backup.keys(), List.of(TreePath.of("/app"))),
+                            planner()
+                                    .compareSnapshot(
+                                            backup.keys(), List.of(TreePath.of("/app")), _ -> Map.of(), Scope.BOTH),
                             Plan.Unreadable::target),
-                    after -> after.keys().putAll(saved));
+                    after -> {
+                        after.keys().keySet().removeAll(current);
+                        after.keys().putAll(saved);
+                    });
         }
     }
 

@@ -130,7 +130,9 @@ record ModelPlans(User user, Map<String, Entry> shown) {
                     key,
                     revokedLeases.contains(entry.lease()) ? new Entry(entry.value(), ModelOracle.NEW_LEASE) : entry);
         }
-        Differences preview = planner().compareSnapshot(backup.keys(), List.of(TreePath.of(path)));
+        Differences preview = planner()
+                .compareSnapshot(
+                        backup.keys(), List.of(TreePath.of(path)), _ -> Map.of(), TreePlanner.Scope.SOURCE_ONLY);
         return apply("RESTORE " + path, preview, wanted, List.of());
     }
 

@@ -13,7 +13,6 @@ import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.util.List;
 import java.util.Optional;
-import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.layout.BorderPane;
 
@@ -64,25 +63,15 @@ public final class HistoryCommands {
                 .on(AppCommand.NEXT_CHANGE, () -> travel.step(1))
                 .enableWhen(AppCommand.PREVIOUS_CHANGE, isPast)
                 .enableWhen(AppCommand.NEXT_CHANGE, travel.stateProperty().map(TimeTravelViewModel.State::hasNewer))
-                .enableWhen(
-                        AppCommand.RESTORE_KEYS,
-                        Bindings.createBooleanBinding(
-                                this::canRestore,
-                                travel.stateProperty(),
-                                cluster.keys().selectionProperty(),
-                                cluster.keys().treeProperty()));
+                .enableWhen(AppCommand.RESTORE_KEYS, travel.stateProperty().map(this::canRestore));
     }
 
-    private boolean canRestore() {
+    private boolean canRestore(TimeTravelViewModel.State state) {
         boolean isSnapshot = cluster.session().isSnapshot();
-        TimeTravelViewModel.State state = travel.stateProperty().get();
         if (state.revision() == 0) {
             return isSnapshot;
         }
-        return state.isShown()
-                && (isSnapshot || state.hasNewer())
-                && !state.isCompacted()
-                && !cluster.selection().isEmpty();
+        return state.isShown() && (isSnapshot || state.hasNewer()) && !state.isCompacted();
     }
 
     private void toggleTravel() {

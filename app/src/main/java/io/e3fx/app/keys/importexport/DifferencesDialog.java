@@ -3,6 +3,7 @@ package io.e3fx.app.keys.importexport;
 import io.e3fx.app.keys.importexport.DifferencesViewModel.State;
 import io.e3fx.app.keys.operations.HazardsView;
 import io.e3fx.app.keys.operations.PlanWarnings;
+import io.e3fx.app.keys.operations.PreviewValue;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
@@ -10,7 +11,6 @@ import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.Differences;
@@ -19,6 +19,7 @@ import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
@@ -45,6 +46,7 @@ final class DifferencesDialog extends RequestDialog {
     private final TextField directory = new TextField();
     private final CheckBox includeTargetOnly;
     private final HazardsView hazards;
+    private final PreviewValue value;
     private final Label warnings = message("");
     private final Label atomicity = message("");
 
@@ -76,9 +78,9 @@ final class DifferencesDialog extends RequestDialog {
                         : RestoreHazards.Check.at(
                                 page.cluster().access(), context.choices().encryption()));
         hazards = new HazardsView(texts);
-        ComparisonView comparison = Nodes.grow(new ComparisonView(context.background(), texts));
+        value = Nodes.grow(new PreviewValue(model.edits(), context));
         DifferencesView view =
-                Nodes.grow(new DifferencesView(model, page.session().access().separator(), context, comparison));
+                Nodes.grow(new DifferencesView(model, page.session().access().separator(), context, value));
         directory.setId("differences-directory");
         side.suggestDirectory(directory.textProperty());
         includeTargetOnly = page.controls("differences").checkBox("both", scope == Scope.BOTH);
@@ -117,8 +119,14 @@ final class DifferencesDialog extends RequestDialog {
         onClosed(view::close);
         scope().add(model.stateProperty().subscribe(state -> show(state)));
         scope().add(model.selectedProperty().subscribe(_ -> showAction()));
+        scope().add(model.editedProperty().subscribe((_, _) -> {
+            showError("");
+            showWarnings();
+            showAction();
+        }));
+        lockInputWhileEdited(view);
         // On a short screen, the diff opens below the visible part of the dialog.
-        scope().add(comparison.visibleProperty().subscribe((_, isShown) -> {
+        scope().add(value.showsRow().subscribe((_, isShown) -> {
             if (isShown) {
                 context.background().mailbox().post(this::scrollToEnd);
             }
@@ -130,12 +138,30 @@ final class DifferencesDialog extends RequestDialog {
         }
     }
 
+    /** Any other input would need a new comparison, and the source's values would silently replace the edited ones. */
+    private void lockInputWhileEdited(Node preview) {
+        List<Node> above = List.copyOf(
+                content().getChildren().subList(0, content().getChildren().indexOf(preview)));
+        scope().add(model.edits()
+                .editsProperty()
+                .subscribe((_, edits) -> above.stream()
+                        .filter(part -> !part.equals(hazards))
+                        .forEach(part -> part.setDisable(!edits.isEmpty()))));
+        askBeforeDropping(() -> !model.edits().isEmpty(), texts);
+    }
+
+    @Override
+    protected boolean validate() {
+        return value.mayWrite(this::showError);
+    }
+
     private void addSwap(ClusterSide other) {
         Node swap = addButton(texts.get("compare.with.swap"), () -> {
             close();
             other.swap(directory.getText());
         });
         swap.setId("compare-swap");
+        swap.disableProperty().bind(model.edits().editsProperty().map(edits -> !edits.isEmpty()));
         swap.setVisible(other.canSwap());
         other.onChange(() -> swap.setVisible(other.canSwap()));
     }
@@ -168,19 +194,22 @@ final class DifferencesDialog extends RequestDialog {
 
     private void show(State state) {
         side.show(state);
-        Optional<Plan> plan = state instanceof State.Found found
-                ? Optional.of(found.differences().plan())
-                : Optional.empty();
-        warnings.setText(
-                plan.map(shown -> isReadOnly ? PlanWarnings.unreadable(shown, texts) : PlanWarnings.of(shown, texts))
-                        .orElse(""));
-        Nodes.show(warnings, !warnings.getText().isEmpty());
+        showWarnings();
         hazards.show(state instanceof State.Found found ? found.hazards() : RestoreHazards.none());
         showError(reason(state));
         showAction();
-        if (side.isFixed() && plan.isPresent()) {
+        if (side.isFixed() && state instanceof State.Found) {
             focus(action());
         }
+    }
+
+    private void showWarnings() {
+        warnings.setText(model.editedProperty()
+                .get()
+                .map(found -> found.differences().plan())
+                .map(shown -> isReadOnly ? PlanWarnings.unreadable(shown, texts) : PlanWarnings.of(shown, texts))
+                .orElse(""));
+        Nodes.show(warnings, !warnings.getText().isEmpty());
     }
 
     private void showAction() {
@@ -206,7 +235,7 @@ final class DifferencesDialog extends RequestDialog {
             return texts.get("differences.noneSelected");
         }
         int updated = selected.count(KeyTally.Effect.UPDATE);
-        return side.isFixed()
+        return side.isFixed() && selected.count(KeyTally.Effect.DELETE) == 0
                 ? texts.get("restoreKeys.action", selected.count(KeyTally.Effect.CREATE) + updated, updated)
                 : selected.plannedText(texts);
     }

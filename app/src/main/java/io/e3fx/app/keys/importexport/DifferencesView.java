@@ -3,6 +3,7 @@ package io.e3fx.app.keys.importexport;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.keys.importexport.DifferencesViewModel.State;
 import io.e3fx.app.keys.operations.PlanWarnings;
+import io.e3fx.app.keys.operations.PreviewValue;
 import io.e3fx.app.keys.operations.RestoredLeaseTexts;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.undo.ChangeTexts;
@@ -18,19 +19,22 @@ import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ChangeText;
-import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.kubernetes.EncryptionKeys;
+import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.text.Durations;
 import io.e3fx.text.Sizes;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,6 +55,8 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     /** The texts of a difference, without its values, which may be large. */
     private record Line(int row, Kind kind, String key, String change, String lease) {}
 
+    private record Edited(Differences differences, Set<Integer> rows) {}
+
     private final DifferencesViewModel model;
     private final Background background;
     private final Latest valueReads;
@@ -60,25 +66,29 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     private final Label summary = Nodes.paragraph("", "dialog-sentence");
     private final CheckBox all;
     private final Table<Integer> table;
-    private final ComparisonView comparison;
+    private final PreviewValue value;
     private final LossesView losses;
     private Optional<PagedList<Line>> lines = Optional.empty();
+
+    /** The rows of the current comparison as the user has edited them. The table reads it in the background. */
+    private volatile Optional<Edited> edited = Optional.empty();
+
     private boolean isSelectable = true;
     private final Subscriptions subscriptions = new Subscriptions();
 
     /**
      * Creates the view.
      *
-     * @param comparison shows the line diff; closed with this view
+     * @param value shows the selected row; closed with this view
      */
-    public DifferencesView(DifferencesViewModel model, char separator, PageContext context, ComparisonView comparison) {
+    public DifferencesView(DifferencesViewModel model, char separator, PageContext context, PreviewValue value) {
         this.model = model;
         this.separator = separator;
         texts = context.texts();
         encryption = context.choices().encryption();
         background = context.background();
         valueReads = new Latest(background);
-        this.comparison = comparison;
+        this.value = value;
         getStyleClass().add("plan");
         summary.setId("differences-summary");
         losses = new LossesView(texts);
@@ -96,8 +106,9 @@ public final class DifferencesView extends VBox implements AutoCloseable {
             all.setSelected(cleared.isEmpty());
             table.redraw();
         }));
-        getChildren().addAll(losses, Nodes.row("differences-totals", all, summary), table, comparison);
+        getChildren().addAll(losses, Nodes.row("differences-totals", all, summary), table, value);
         subscriptions.add(model.stateProperty().subscribe(this::show));
+        subscriptions.add(model.editedProperty().subscribe((_, now) -> showEdited(now)));
         subscriptions.add(model.progressProperty()
                 .subscribe((_, progress) ->
                         progress.ifPresent(read -> summary.setText(PlanWarnings.progress(read, texts)))));
@@ -108,7 +119,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     public void close() {
         subscriptions.close();
         valueReads.cancel();
-        comparison.close();
+        value.close();
         model.close();
     }
 
@@ -134,12 +145,14 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     /** Called in the background. */
     private Line readLine(State.Found found, int index) {
         int row = found.rows().get(index);
-        KeyDifference difference = found.differences().get(row);
+        Optional<Edited> ofRow = edited.filter(now -> now.rows().contains(row));
+        KeyDifference difference =
+                ofRow.map(Edited::differences).orElse(found.differences()).get(row);
         return new Line(
                 row,
                 difference.kind(),
                 difference.key().toString(separator),
-                change(difference),
+                (ofRow.isPresent() ? texts.get("preview.mark") + "   " : "") + change(difference),
                 difference
                         .lease()
                         .map(lease -> RestoredLeaseTexts.row(lease, texts))
@@ -175,11 +188,11 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     private String preview(Optional<KeyEntry> node, boolean showsTtl) {
         return node.map(there -> {
                     Bytes bytes = there.value().orElse(Bytes.EMPTY);
-                    String value = ByteKind.of(bytes) == ByteKind.TEXT
+                    String text = ByteKind.of(bytes) == ByteKind.TEXT
                                     || ByteKind.summary(bytes).isPresent()
                             ? TreeEntry.valuePreview(bytes)
                             : texts.get("differences.bytes");
-                    return showsTtl && there.expires() ? value + " (" + expiry(there) + ")" : value;
+                    return showsTtl && there.expires() ? text + " (" + expiry(there) + ")" : text;
                 })
                 .orElse("");
     }
@@ -189,7 +202,8 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         boolean hasRows = state instanceof State.Found found && !found.rows().isEmpty();
         Nodes.show(table, hasRows);
         Nodes.show(all, hasRows && isSelectable);
-        Nodes.show(comparison, false);
+        value.clear();
+        value.offerEditing(hasRows && isSelectable);
         losses.show(Losses.NONE);
         if (state instanceof State.Found found) {
             summary.setText(found.rows().isEmpty() ? texts.get("differences.none") : counts(found));
@@ -208,6 +222,13 @@ public final class DifferencesView extends VBox implements AutoCloseable {
             table.setItems(FXCollections.observableArrayList());
             lines = Optional.empty();
         }
+    }
+
+    private void showEdited(Optional<State.Found> now) {
+        edited = now.map(found -> new Edited(
+                found.differences(), model.edits().editsProperty().get().keySet()));
+        now.ifPresent(found -> summary.setText(counts(found)));
+        lines.ifPresent(PagedList::refresh);
     }
 
     private void showLeaseColumn(boolean isShown) {
@@ -254,17 +275,23 @@ public final class DifferencesView extends VBox implements AutoCloseable {
         if (model.stateProperty().get() instanceof State.Found found
                 && table.selected().isPresent()) {
             int row = found.rows().get(table.selected().orElseThrow());
-            valueReads.run(() -> found.differences().get(row), this::showValues);
+            valueReads.run(() -> readValues(found.differences(), row), Runnable::run);
         } else {
-            Nodes.show(comparison, false);
+            value.clear();
         }
     }
 
-    private void showValues(KeyDifference row) {
-        Nodes.show(comparison, row.kind().isApplicable());
-        if (row.kind().isApplicable()) {
-            comparison.show(texts.get("differences.compare", row.key().toString(separator)), values(row));
+    /** Called in the background. Returns what shows the row. */
+    private Runnable readValues(Differences differences, int row) {
+        KeyDifference difference = differences.get(row);
+        TreePath key = TreePath.of(difference.key().bytes(), separator);
+        if (isSelectable && difference.wanted().isPresent()) {
+            PlanItem<KeyEntry> put = differences.plan().puts().get(row);
+            return () -> value.showPut(differences.plan(), row, put, key);
         }
+        return difference.kind().isApplicable()
+                ? () -> value.showDiff(key, difference.current(), difference.wanted())
+                : value::clear;
     }
 
     private ChangeSummaries.Values values(KeyDifference row) {

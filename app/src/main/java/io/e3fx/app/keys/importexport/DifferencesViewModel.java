@@ -2,6 +2,7 @@ package io.e3fx.app.keys.importexport;
 
 import io.e3fx.app.format.ValueChange;
 import io.e3fx.app.keys.operations.ClearedRows;
+import io.e3fx.app.keys.operations.EditedValues;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.Bytes;
@@ -14,10 +15,12 @@ import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.ValueEdit;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -88,6 +91,11 @@ public final class DifferencesViewModel implements AutoCloseable {
                         && ValueChange.isOnlyLayout(current.get(), wanted.get());
             }
 
+            /** The edited values are not examined for differences in layout, so all changes count alike. */
+            Found withEdits(Collection<ValueEdit> edits) {
+                return edits.isEmpty() ? this : new Found(differences.withEdits(edits), rows, 0, firstBlocker, hazards);
+            }
+
             public int count(Kind kind) {
                 return differences.rows(kind).cardinality();
             }
@@ -110,6 +118,7 @@ public final class DifferencesViewModel implements AutoCloseable {
 
     private final Background background;
     private final ClearedRows cleared = new ClearedRows();
+    private final EditedValues edits = new EditedValues();
     private final Latest work;
     private final RestoreHazards.Check hazards;
     private final ReadOnlyObjectWrapper<Optional<ReadProgress>> progress =
@@ -117,6 +126,8 @@ public final class DifferencesViewModel implements AutoCloseable {
     private long listenerCount;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Nothing());
     private final ReadOnlyObjectWrapper<KeyTally> selected = new ReadOnlyObjectWrapper<>(KeyTally.NONE);
+
+    private final ReadOnlyObjectWrapper<Optional<State.Found>> edited = new ReadOnlyObjectWrapper<>(Optional.empty());
 
     /** The differences whose files this model must release. */
     private Optional<Differences> owned = Optional.empty();
@@ -126,6 +137,26 @@ public final class DifferencesViewModel implements AutoCloseable {
         work = new Latest(background);
         this.background = background;
         cleared.rowsProperty().addListener((_, _, _) -> count());
+        edits.editsProperty().addListener((_, _, _) -> applyEdits());
+    }
+
+    EditedValues edits() {
+        return edits;
+    }
+
+    /** What the comparison has found, with the user's edits. */
+    ReadOnlyObjectProperty<Optional<State.Found>> editedProperty() {
+        return edited.getReadOnlyProperty();
+    }
+
+    private void applyEdits() {
+        if (state.get() instanceof State.Found found && edited.get().isPresent()) {
+            Plan before = edited.get().get().differences().plan();
+            State.Found next = found.withEdits(edits.get());
+            cleared.followEdit(before, next.differences().plan());
+            edited.set(Optional.of(next));
+            count();
+        }
     }
 
     ClearedRows cleared() {
@@ -189,6 +220,8 @@ public final class DifferencesViewModel implements AutoCloseable {
     private void show(State.Found found) {
         owned = Optional.of(found.differences());
         cleared.set(found.differences().optionalRows());
+        edited.set(Optional.of(found));
+
         count();
         state.set(found);
     }
@@ -199,14 +232,13 @@ public final class DifferencesViewModel implements AutoCloseable {
 
     /** Selects or deselects all applicable differences. */
     public void selectAll(boolean isSelected) {
-        if (state.get() instanceof State.Found found) {
-            cleared.select(found.applicableRows(), isSelected);
-        }
+        edited.get().ifPresent(found -> cleared.select(found.applicableRows(), isSelected));
     }
 
     /** Returns the plan that applies the selected differences; absent if none are selected. */
     public Optional<Plan> plan() {
-        return owned.map(differences -> differences.planWithout(cleared.get()))
+        return owned.flatMap(_ -> edited.get())
+                .map(found -> found.differences().planWithout(cleared.get()))
                 .filter(plan -> !plan.tally().equals(KeyTally.NONE));
     }
 
@@ -222,6 +254,8 @@ public final class DifferencesViewModel implements AutoCloseable {
     private void release() {
         owned.ifPresent(differences -> background.execute(differences::close));
         owned = Optional.empty();
+        edited.set(Optional.empty());
+        edits.clear();
     }
 
     @Override

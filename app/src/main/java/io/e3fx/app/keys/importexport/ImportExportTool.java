@@ -31,6 +31,7 @@ import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.snapshot.recovery.RecoveryReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -125,10 +126,18 @@ public final class ImportExportTool implements Tool {
     }
 
     private void showRestore(ShownCluster from, List<TreePath> paths) {
-
+        // A partial recovery may lack keys that existed, so nothing shows that a key was added since.
+        boolean isPartial = from.session()
+                .snapshotSummary()
+                .flatMap(SnapshotSummary::report)
+                .filter(RecoveryReport::isPartial)
+                .isPresent();
+        String message = page.context()
+                .texts()
+                .join(restoreMessage(from), page.text(isPartial ? "restoreKeys.partial" : "restoreKeys.added"));
         show(
-                new RestoreSide(from.session(), from.source(), paths, restoreMessage(from)),
-                Scope.SOURCE_ONLY,
+                new RestoreSide(from.session(), from.source(), paths, message),
+                isPartial ? Scope.SOURCE_ONLY : Scope.BOTH,
                 Activity.RESTORE);
     }
 

@@ -7,6 +7,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.tree.TreePlanner;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import javafx.scene.Node;
@@ -36,12 +37,11 @@ record RestoreSide(KeyspaceSession session, KeySource source, List<TreePath> pat
             TreePlanner planner, String directory, TreePlanner.Scope scope) {
         return Optional.of(() -> {
             if (!session.isSnapshot()) {
-                return planner.compareRevision(source.keys(), paths);
+                return planner.compareRevision(source.keys(), paths, scope);
             }
-            return source.isPast()
-                    ? planner.compareSnapshot(
-                            source.keys(), paths, session.leases().orElseThrow()::timesForTask)
-                    : planner.compareSnapshot(source.keys(), paths);
+            TreePlanner.LeaseTimes leases =
+                    source.isPast() ? session.leases().orElseThrow()::timesForTask : _ -> Map.of();
+            return planner.compareSnapshot(source.keys(), paths, leases, scope);
         });
     }
 

@@ -12,7 +12,6 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ChangeText;
-import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.icons.Icon;
@@ -27,6 +26,9 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.RadioButton;
@@ -36,21 +38,35 @@ import javafx.scene.layout.VBox;
 /** Previews a plan and asks how to handle keys that already exist. */
 final class PlanPane extends VBox implements AutoCloseable {
 
-    private final Plan plan;
+    private final Plan planned;
     private final Texts texts;
     private final EncryptionKeys encryption;
     private final int directoryCount;
     private final BitSet modified;
     private final ToggleGroup choices = new ToggleGroup();
     private final ClearedRows cleared = new ClearedRows();
+    private final EditedValues edits = new EditedValues();
+    private final PreviewValue value;
     private final CheckBox includesLeased = new CheckBox();
     private final Subscriptions resources = new Subscriptions();
     private final Label summary = message("");
     private final Label taken = message("");
+    private final VBox conflicts = Nodes.column("plan", taken);
+    private final Label warnings = message("");
     private final Label atomicity = message("");
 
+    /** The plan with the user's edits. The list reads it in the background. */
+    private volatile Edited edited;
+
+    private record Edited(Plan plan, List<PlanItem<KeyEntry>> puts, Set<Integer> rows) {
+        Edited(Plan plan, Set<Integer> rows) {
+            this(plan, plan.puts(), rows);
+        }
+    }
+
     PlanPane(Plan plan, List<PlanRows.Row> rows, boolean isFiles, PageContext context) {
-        this.plan = plan;
+        planned = plan;
+        edited = new Edited(plan, Set.of());
         texts = context.texts();
         encryption = context.choices().encryption();
         directoryCount = rows.size() - plan.keyCount();
@@ -62,46 +78,64 @@ final class PlanPane extends VBox implements AutoCloseable {
         cleared.select(modified, false);
         PagedList<KeyCheckList.Line> lines = new PagedList<>(context.background(), rows.size(), i -> line(rows, i));
         KeyCheckList list = new KeyCheckList("plan", lines, cleared, texts);
-        getChildren().addAll(summary, list);
-        if (plan.count(TargetState.TAKEN) > 0) {
-            addComparison(list, rows, context.background());
-        }
-        if (plan.count(TargetState.TAKEN) > 0) {
-            getChildren().add(taken);
-            for (OnExisting choice : OnExisting.values()) {
-                RadioButton button = new RadioButton(texts.get("plan." + choice));
-                button.setId("plan-" + choice);
-                button.setUserData(choice);
-                button.setToggleGroup(choices);
-                button.setSelected(choice == OnExisting.SKIP);
-                getChildren().add(button);
-            }
+        value = new PreviewValue(edits, context);
+        getChildren().addAll(summary, list, value, conflicts, warnings);
+        for (OnExisting choice : OnExisting.values()) {
+            RadioButton button = new RadioButton(texts.get("plan." + choice));
+            button.setId("plan-" + choice);
+            button.setUserData(choice);
+            button.setToggleGroup(choices);
+            button.setSelected(choice == OnExisting.SKIP);
+            conflicts.getChildren().add(button);
         }
         addWarnings(isFiles);
         getChildren().add(atomicity);
+        showValues(list, rows, context.background());
+        resources.add(edits.editsProperty().subscribe((_, now) -> {
+            Plan before = edited.plan();
+            edited = new Edited(planned.withEdits(now.values()), now.keySet());
+            cleared.followEdit(before, edited.plan());
+            lines.refresh();
+        }));
         onChoice(this::showTotals);
     }
 
-    /** Shows what overwriting the selected key would change. */
-    private void addComparison(KeyCheckList list, List<PlanRows.Row> rows, Background background) {
-        ComparisonView comparison = new ComparisonView(background, texts);
+    /** Shows the value of the selected key. A move shows only what it would overwrite. */
+    private void showValues(KeyCheckList list, List<PlanRows.Row> rows, Background background) {
         Latest reading = new Latest(background);
-        comparison.getStyleClass().add("in-plan");
-        Nodes.show(comparison, false);
-        getChildren().add(comparison);
+        boolean isMove = planned.kind() == Plan.Kind.MOVE;
+        List<PlanItem<KeyEntry>> puts = planned.puts();
         list.getSelectionModel().selectedItemProperty().subscribe((_, index) -> {
             if (index == null) {
                 return;
             }
             reading.run(() -> rows.get(index), row -> {
-                Nodes.show(comparison, values(row.item()).isPresent());
-                values(row.item())
-                        .ifPresent(both -> comparison.show(
-                                texts.get("differences.compare", row.target()), both.before(), both.after()));
+                boolean isShown = row.putIndex().isPresent()
+                        && (!isMove || values(row.item()).isPresent());
+                if (!isShown) {
+                    value.clear();
+                    return;
+                }
+                int number = row.putIndex().getAsInt();
+                reading.run(() -> puts.get(number), put -> value.showPut(planned, number, put, row.target()));
             });
         });
+        value.offerEditing(!isMove && planned.keyCount() > 0);
+        if (!isMove && rows.size() == 1) {
+            list.getSelectionModel().selectFirst();
+        }
         resources.add(reading::cancel);
-        resources.add(comparison::close);
+        resources.add(value::close);
+    }
+
+    /** Whether the user has edited a value, which planning again would lose. */
+    ObservableValue<Boolean> hasEdits() {
+        return edits.editsProperty().map(now -> !now.isEmpty());
+    }
+
+    /** See {@link PreviewValue#mayWrite}. */
+    boolean mayWrite(Consumer<String> showError) {
+        return value.mayWrite(showError);
     }
 
     private Optional<ChangeSummaries.Values> values(PlanItem<?> item) {
@@ -119,65 +153,66 @@ final class PlanPane extends VBox implements AutoCloseable {
     }
 
     private void addWarnings(boolean isFiles) {
-        String warnings = PlanWarnings.of(plan, texts);
-        if (!warnings.isEmpty()) {
-            getChildren().add(message(warnings));
-        }
         if (!modified.isEmpty()) {
             getChildren().add(message(texts.get("modified.deselected", modified.cardinality())));
         }
-        BitSet leased = plan.rowsNeedingConsent();
-        if (!leased.isEmpty()) {
-            includesLeased.setId("plan-leased");
-            includesLeased.setText(texts.get(
-                    plan.kind().isRestore() ? "plan.includeLeased" : "plan.includeChangedLeases",
-                    leased.cardinality()));
-            includesLeased.setOnAction(_ -> cleared.select(leased, includesLeased.isSelected()));
-            getChildren().add(includesLeased);
-        }
-        int blocked = plan.rows(TargetState.BLOCKED).cardinality();
+        includesLeased.setId("plan-leased");
+        includesLeased.setOnAction(
+                _ -> cleared.select(edited.plan().rowsNeedingConsent(), includesLeased.isSelected()));
+        getChildren().add(includesLeased);
+        int blocked = planned.rows(TargetState.BLOCKED).cardinality();
         if (blocked > 0) {
             getChildren().add(message(texts.get("plan.blocked", blocked)));
         }
-        if (!plan.unreadable().files().isEmpty()) {
-            int named = Math.min(plan.unreadable().files().size(), 3);
+        if (!planned.unreadable().files().isEmpty()) {
+            int named = Math.min(planned.unreadable().files().size(), 3);
             getChildren()
                     .add(message(texts.get(
                             "plan.leftOut",
-                            plan.unreadable().files().size(),
-                            String.join(", ", plan.unreadable().files().subList(0, named)))));
+                            planned.unreadable().files().size(),
+                            String.join(", ", planned.unreadable().files().subList(0, named)))));
         }
-        if (plan.hasPrefixes() && !isFiles && plan.unreadable().hasHiddenKeys()) {
-            getChildren().add(message(texts.get("plan.hidden." + (plan.kind() == Plan.Kind.MOVE ? "move" : "copy"))));
+        if (planned.hasPrefixes() && !isFiles && planned.unreadable().hasHiddenKeys()) {
+            getChildren()
+                    .add(message(texts.get("plan.hidden." + (planned.kind() == Plan.Kind.MOVE ? "move" : "copy"))));
         }
     }
 
     private void showTotals() {
         Plan selected = plan();
         summary.setText(
-                plan.sources().isEmpty()
+                planned.sources().isEmpty()
                         ? texts.get("plan.summary.keys", selected.keyCount(), Sizes.text(selected.valueBytes()))
                         : texts.get("plan.summary", selected.keyCount(), directoryCount, selected.valueBytes()));
         taken.setText(texts.get("plan.taken", selected.count(TargetState.TAKEN)));
-        includesLeased.setSelected(!plan.rowsNeedingConsent().intersects(cleared.get()));
+        Plan whole = edited.plan();
+        Nodes.show(conflicts, whole.count(TargetState.TAKEN) > 0);
+        warnings.setText(PlanWarnings.of(whole, texts));
+        Nodes.show(warnings, !warnings.getText().isEmpty());
+        BitSet leased = whole.rowsNeedingConsent();
+        includesLeased.setText(texts.get(
+                whole.kind().isRestore() ? "plan.includeLeased" : "plan.includeChangedLeases", leased.cardinality()));
+        includesLeased.setSelected(!leased.intersects(cleared.get()));
+        Nodes.show(includesLeased, !leased.isEmpty());
         atomicity.setText(PlanWarnings.atomicity(selected, texts));
         Nodes.show(atomicity, !atomicity.getText().isEmpty());
     }
 
     /** Whether there is nothing to run, for example because the user has cleared every key. */
     boolean isEmpty() {
-        return plan.keyCount() > 0 ? plan().keyCount() == 0 : !plan.hasTargets();
+        return planned.keyCount() > 0 ? plan().keyCount() == 0 : !planned.hasTargets();
     }
 
     /** Runs the action now, and whenever {@link #plan} changes. */
     void onChoice(Runnable action) {
         var _ = choices.selectedToggleProperty().subscribe(_ -> action.run());
         var _ = cleared.rowsProperty().subscribe((_, _) -> action.run());
+        var _ = edits.editsProperty().subscribe((_, _) -> action.run());
     }
 
-    /** Returns the plan with the selected keys, and the selected policy for existing keys. */
+    /** Returns the plan with the selected keys, the edited values, and the selected policy for existing keys. */
     Plan plan() {
-        return plan.without(cleared.get()).with(onExisting());
+        return edited.plan().without(cleared.get()).with(onExisting());
     }
 
     /**
@@ -185,7 +220,7 @@ final class PlanPane extends VBox implements AutoCloseable {
      * keys created after planning are not overwritten.
      */
     private OnExisting onExisting() {
-        return choices.getSelectedToggle() == null
+        return edited.plan().count(TargetState.TAKEN) == 0
                 ? OnExisting.SKIP
                 : (OnExisting) choices.getSelectedToggle().getUserData();
     }
@@ -193,7 +228,10 @@ final class PlanPane extends VBox implements AutoCloseable {
     /** Called in the background. */
     private KeyCheckList.Line line(List<PlanRows.Row> rows, int index) {
         PlanRows.Row row = rows.get(index);
-        PlanItem<?> item = row.item();
+        Edited now = edited;
+        Plan plan = now.plan();
+        boolean isEdited = row.putIndex().stream().anyMatch(now.rows()::contains);
+        PlanItem<?> item = isEdited ? now.puts().get(row.putIndex().getAsInt()) : row.item();
         String note = switch (item.targetState()) {
             case FREE -> "";
             case MERGED, SAME, TAKEN -> "   " + texts.get("plan.is." + item.targetState());
@@ -207,6 +245,7 @@ final class PlanPane extends VBox implements AutoCloseable {
                 .orElse("");
         boolean isModified = row.putIndex().stream().anyMatch(modified::get);
         String text = (isModified ? KeyLines.modified(item.source(), texts) : "")
+                + (isEdited ? "   " + texts.get("preview.mark") : "")
                 + note
                 + plan.restoredLease(item)
                         .map(lease -> "   " + RestoredLeaseTexts.row(lease, texts))

@@ -39,7 +39,7 @@ import javafx.stage.Window;
 
 /**
  * Asks where to move or copy keys, and previews the plan before applying it. A single key whose target does not exist
- * is transferred without a preview, but only if the user has entered its destination here.
+ * is renamed or duplicated without a preview, but only if the user has entered its destination here.
  */
 final class TransferDialog extends RequestDialog {
 
@@ -189,6 +189,8 @@ final class TransferDialog extends RequestDialog {
                         destination),
                 KeyPathInput.install(destination, targetSettings, context.texts()),
                 shown);
+        askBeforeDropping(
+                () -> planned.filter(pane -> pane.hasEdits().getValue()).isPresent(), context.texts());
         onClosed(planning::cancel);
         onClosed(this::release);
     }
@@ -249,6 +251,11 @@ final class TransferDialog extends RequestDialog {
             preview();
         }
         return destination;
+    }
+
+    @Override
+    protected boolean validate() {
+        return planned.isEmpty() || planned.get().mayWrite(this::showError);
     }
 
     @Override
@@ -356,7 +363,8 @@ final class TransferDialog extends RequestDialog {
         owned = Optional.of(preview);
         boolean isHarmless =
                 preview.plan().canSkipPreview() && preview.hazards().isEmpty();
-        if (!request.isComplete() && isHarmless) {
+        // Copy to always has a preview, in which the value can be changed before it is written.
+        if (!request.isComplete() && request.command() != Command.COPY_TO && isHarmless) {
             accept(preview.plan().with(OnExisting.STOP));
         } else {
             show(preview.plan(), preview.rows());
@@ -372,10 +380,12 @@ final class TransferDialog extends RequestDialog {
     private void show(Plan plan, List<PlanRows.Row> rows) {
         PlanPane pane = new PlanPane(plan, rows, request.activity() == Activity.FILES, context);
         planned = Optional.of(pane);
-        if (plan.count(PlanItem.TargetState.TAKEN) > 0) {
+        if (plan.kind() != Plan.Kind.MOVE || plan.count(PlanItem.TargetState.TAKEN) > 0) {
             widen();
         }
         shown.getChildren().setAll(pane);
+        // Another destination needs a new plan, in which the source's values would replace the edited ones.
+        var _ = pane.hasEdits().subscribe((_, hasEdits) -> destination.setDisable(hasEdits));
         if (!plan.keysWithLostBytes().isEmpty()) {
             proceedAnyway.setText(context.texts()
                     .get("transfer.lost", plan.keysWithLostBytes().size()));
@@ -387,6 +397,7 @@ final class TransferDialog extends RequestDialog {
         }
         pane.onChoice(() -> {
             KeyTally tally = pane.plan().tally();
+            showError("");
             action().setText(actionText(tally));
             setDestructive(tally.isDestructive());
             setImpact(Impact.of(tally));

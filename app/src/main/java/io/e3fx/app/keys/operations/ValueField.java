@@ -52,7 +52,7 @@ final class ValueField extends VBox implements AutoCloseable {
         Label name = Nodes.label(texts.get("new.value"), "field-name");
         name.setLabelFor(editor.getCenter());
         getChildren().addAll(name, editor);
-        addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
+        addEventHandler(KeyEvent.KEY_PRESSED, press -> runShortcut(press, editor));
     }
 
     ObservableValue<Bytes> valueProperty() {
@@ -115,7 +115,7 @@ final class ValueField extends VBox implements AutoCloseable {
     }
 
     /** A dialog has no menu bar to handle the editor's shortcuts. */
-    private void pressed(KeyEvent press) {
+    static void runShortcut(KeyEvent press, ValuePane editor) {
         Map<AppCommand, Runnable> commands = Map.of(
                 AppCommand.FIND, editor.finder()::find,
                 AppCommand.REPLACE, editor.finder()::replace,

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 final class HitValues implements AutoCloseable {
 
     /** Bounds the response, because etcd can neither truncate values nor report their sizes. */
-    private static final int MAX_KEYS_PER_REQUEST = 8;
+    static final int MAX_KEYS_PER_REQUEST = 8;
 
     private static final int MAX_CACHED = 1_000;
 
@@ -87,7 +87,8 @@ final class HitValues implements AutoCloseable {
         }
     }
 
-    private static Map<Key, String> read(KeyAccess keys, List<Key> names) throws EtcdException, InterruptedException {
+    /** Reads a few keys in either API, and omits those that are missing. */
+    static List<KeyEntry> entries(KeyAccess keys, List<Key> names) throws EtcdException, InterruptedException {
         List<KeyEntry> entries = new ArrayList<>();
         if (keys.revisions().isPresent()) {
             entries.addAll(keys.readAll(names));
@@ -96,9 +97,14 @@ final class HitValues implements AutoCloseable {
                 keys.get(name).ifPresent(entries::add);
             }
         }
+        return entries;
+    }
+
+    private static Map<Key, String> read(KeyAccess keys, List<Key> names) throws EtcdException, InterruptedException {
         Map<Key, String> found = new HashMap<>();
-        entries.forEach(entry ->
-                found.put(entry.key(), TreeEntry.valuePreview(entry.value().orElse(Bytes.EMPTY))));
+        entries(keys, names)
+                .forEach(entry -> found.put(
+                        entry.key(), TreeEntry.valuePreview(entry.value().orElse(Bytes.EMPTY))));
         return found;
     }
 

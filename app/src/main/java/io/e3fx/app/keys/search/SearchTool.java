@@ -18,7 +18,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.value.Finder;
+import io.e3fx.app.ui.value.ValuePane;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.TreePath;
@@ -159,9 +159,10 @@ public final class SearchTool {
         opener = newOpener;
     }
 
-    /** Shows the match of each selected result in this find bar. */
-    public void showMatchesIn(Finder finder) {
-        ShownMatch match = new ShownMatch(page, finder);
+    /** Shows the match of each selected result in this pane, whose selected charsets also apply to Replace. */
+    public void showMatchesIn(ValuePane pane) {
+        ShownMatch match = new ShownMatch(page, pane.finder());
+        view.setCharsets(pane::selectedCharset);
         view.setOnSelected(hit -> match.select(hit, form.input()));
     }
 

@@ -16,6 +16,8 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.tree.TtlRun;
 import io.e3fx.text.Durations;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -54,6 +57,7 @@ final class SearchView extends BorderPane {
     private final HitValues values;
     private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
     private Consumer<Hit> onSelected = _ -> {};
+    private Function<TreePath, Charset> charsets = _ -> StandardCharsets.UTF_8;
     private boolean isUpdating;
 
     SearchView(
@@ -115,6 +119,7 @@ final class SearchView extends BorderPane {
                                                 new TtlRun.Change.Remove(),
                                                 TtlRun.Notice.NOTIFY)),
                         hasTtls),
+                replaceButton(),
                 action("copy", AppCommand.COPY_PATH, this::copy),
                 action("time", AppCommand.TTL, () -> commands.run(AppCommand.TTL)),
                 action("delete", AppCommand.DELETE, () -> commands.run(AppCommand.DELETE)));
@@ -133,6 +138,11 @@ final class SearchView extends BorderPane {
     /** Sets what runs after the user has selected a hit. */
     void setOnSelected(Consumer<Hit> listener) {
         onSelected = listener;
+    }
+
+    /** Sets where Replace learns the charset that the user has selected for a key. */
+    void setCharsets(Function<TreePath, Charset> selected) {
+        charsets = selected;
     }
 
     /** Selects only this hit, and focuses the list. */
@@ -227,6 +237,34 @@ final class SearchView extends BorderPane {
                                 || !commands.enabledProperty(needed).get()),
                         selection.selectedItemProperty(),
                         commands.enabledProperty(needed));
+        return button;
+    }
+
+    private Button replaceButton() {
+        Button button = page.controls("search")
+                .button(
+                        "replace",
+                        () -> new ReplaceDialog(
+                                        page,
+                                        commands,
+                                        form.input(),
+                                        selection.getSelectedItems(),
+                                        list.getItems(),
+                                        charsets)
+                                .show());
+        page.scope()
+                .onChange(
+                        () -> {
+                            SearchInput input = form.input();
+                            boolean searchesValues = input.place() != Query.Place.NAMES
+                                    && !input.text().isEmpty();
+                            Nodes.show(button, searchesValues && !page.session().isSnapshot());
+                            List<Hit> hits = selection.isEmpty() ? list.getItems() : selection.getSelectedItems();
+                            button.setDisable(model.state() instanceof State.Running
+                                    || hits.stream().allMatch(Hit::isDirectory));
+                        },
+                        model.resultsProperty(),
+                        selection.selectedItemProperty());
         return button;
     }
 

@@ -437,7 +437,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     /** Makes a search end at its match, or at a next step if there is none. */
     private void connectSearch(Page page, KeyCommands keyCommands, PagesHost host) {
-        search.showMatchesIn(center.editor().value().finder());
+        search.showMatchesIn(center.editor().value());
         Node searchOther = KeyspaceSwitch.offer(
                 page, "search-other-api", () -> host.showOtherApi(this).search.repeat(search), Styles.SMALL);
         subscriptions.watch(

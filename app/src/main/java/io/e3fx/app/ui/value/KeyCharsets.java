@@ -4,6 +4,7 @@ import io.e3fx.app.format.EncodedText;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,10 @@ final class KeyCharsets {
 
     void select(TreePath key, Charset charset) {
         selected.put(key, charset);
+    }
+
+    Charset selected(TreePath key) {
+        return selected.getOrDefault(key, StandardCharsets.UTF_8);
     }
 
     /** Notes the latest text of the key's draft. */

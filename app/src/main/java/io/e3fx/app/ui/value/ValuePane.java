@@ -97,6 +97,11 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         return model.contentProperty().map(EncodedText::charset);
     }
 
+    /** The charset that the user has selected for any key in this pane, or else UTF-8. */
+    public Charset selectedCharset(TreePath key) {
+        return model.selectedCharset(key);
+    }
+
     /** The warning, if any, before the value is written without a stored one to compare it with. */
     public Optional<ValueWarning> warningForNewValue() {
         ValueState now = model.stateProperty().get();

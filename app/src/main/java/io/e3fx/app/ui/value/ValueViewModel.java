@@ -299,6 +299,10 @@ final class ValueViewModel implements AutoCloseable {
         }
     }
 
+    Charset selectedCharset(TreePath of) {
+        return charsets.selected(of);
+    }
+
     /** Reads the same bytes in another charset. Only a text that its present charset cannot store is converted. */
     void selectCharset(Charset charset) {
         finishPending();

@@ -51,6 +51,10 @@ public record KeyEntry(
         return new Write.Delete(key, unchangedGuard());
     }
 
+    public KeyEntry withValue(Bytes other) {
+        return new KeyEntry(key, Optional.of(other), expiration, ttl, modRevision, createRevision, lease, version);
+    }
+
     public KeyEntry withKey(Key other) {
         return new KeyEntry(other, value, expiration, ttl, modRevision, createRevision, lease, version);
     }

@@ -25,6 +25,8 @@ public record Walk(List<TreePath> paths, Mode mode, boolean wantsValues) {
         SUBTREE,
         /** The same as {@link #SUBTREE}, but fails with {@code COMPACTED} instead of mixing revisions. */
         ONE_REVISION,
+        /** The same as {@link #ONE_REVISION}, but a missing or unreadable path is not a failure. Only for v3. */
+        IF_PRESENT,
         /** Only the keys below the path. A missing or unreadable path is not a failure. */
         BELOW
     }

@@ -16,6 +16,7 @@ import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.task.Growth;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +68,23 @@ public final class Differences implements AutoCloseable {
         this.losses = losses;
         this.traits = traits;
         blankedRows = blankedRows(plan, losses);
+    }
+
+    private Differences(Differences other, Plan edited) {
+        plan = edited;
+        puts = edited.puts();
+        extras = other.extras;
+        extraKeyBytes = other.extraKeyBytes;
+        uncertainRows = other.uncertainRows;
+        rowsByKey = other.rowsByKey;
+        losses = other.losses;
+        traits = other.traits;
+        blankedRows = other.blankedRows;
+    }
+
+    /** Returns the differences to the edited values. The rows keep their numbers. Needs no I/O. */
+    public Differences withEdits(Collection<ValueEdit> edits) {
+        return new Differences(this, plan.withEdits(edits));
     }
 
     /** Returns the puts that would empty a value, although the file may only have omitted it. Blocks. */

@@ -16,7 +16,10 @@ import io.e3fx.keyspace.task.KeyTally.Effect;
 import io.e3fx.keyspace.task.StoredSize;
 import java.time.Instant;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -144,6 +147,29 @@ public final class Plan implements AutoCloseable {
 
     public Plan with(OnExisting policy) {
         return new Plan(origin, puts, deletes, policy, files, modifiedRows);
+    }
+
+    /**
+     * Whether the item may be written with another value. A move may not change a value, and a restore has not looked up
+     * the leases of identical keys.
+     */
+    public boolean mayEdit(PlanItem<?> item) {
+        boolean isSame = item.targetState() == TargetState.SAME;
+        return kind() != Kind.MOVE && (item.isWritable() || (isSame && !kind().isRestore()));
+    }
+
+    /** Returns a plan that writes the edited values, with the same guards. Needs no I/O. */
+    public Plan withEdits(Collection<ValueEdit> edits) {
+        Map<Integer, PlanItem<KeyEntry>> replaced = new HashMap<>();
+        for (ValueEdit edit : edits) {
+            if (!mayEdit(edit.planned())) {
+                throw new IllegalArgumentException("the value of row " + edit.row() + " cannot be edited");
+            }
+            replaced.put(edit.row(), origin.apply(edit));
+        }
+        return edits.isEmpty()
+                ? this
+                : new Plan(origin, puts.replacing(replaced), deletes, onExisting, files, modifiedRows);
     }
 
     /** Returns a plan that deletes even large directories atomically, instead of in batches. */

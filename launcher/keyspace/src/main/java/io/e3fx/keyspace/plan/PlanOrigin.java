@@ -61,6 +61,16 @@ public record PlanOrigin(
         };
     }
 
+    /** Returns the put with the edited value, which decides anew whether there is anything to write. */
+    PlanItem<KeyEntry> apply(ValueEdit edit) {
+        PlanItem<KeyEntry> planned = edit.planned();
+        KeyEntry source = planned.source().withValue(edit.value());
+        TargetState state = planned.existing()
+                .map(target -> isIdentical(source, target) ? TargetState.SAME : TargetState.TAKEN)
+                .orElse(TargetState.FREE);
+        return new PlanItem<>(source, planned.target(), state, planned.existing(), Optional.empty());
+    }
+
     boolean changesLease(PlanItem<?> item) {
         if (kind.isFromFile() || item.targetState() != TargetState.TAKEN || isVacated(item)) {
             return false;

@@ -10,6 +10,8 @@ import java.time.Instant;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
@@ -24,6 +26,13 @@ record PlannedPuts(Targets all, PutIndex index, BitSet selected, boolean hasAllD
 
     PlannedPuts with(Targets targets) {
         return new PlannedPuts(targets, index, selected, hasAllDirectories);
+    }
+
+    PlannedPuts replacing(Map<Integer, PlanItem<KeyEntry>> replaced) {
+        List<PlanItem<KeyEntry>> planned = all.puts();
+        List<PlanItem<KeyEntry>> puts = new LazyList<>(
+                planned.size(), row -> Objects.requireNonNullElseGet(replaced.get(row), () -> planned.get(row)));
+        return new PlannedPuts(all.with(puts), index.replacing(replaced), selected, hasAllDirectories);
     }
 
     PlannedPuts without(BitSet cleared) {

@@ -59,6 +59,31 @@ final class PutIndex {
             keyBytes = Arrays.copyOf(keyBytes, row + row / 2);
             valueBytes = Arrays.copyOf(valueBytes, keyBytes.length);
         }
+        set(row, item);
+    }
+
+    /** Returns a copy in which these rows have other puts. */
+    PutIndex replacing(Map<Integer, PlanItem<KeyEntry>> puts) {
+        PutIndex copy = new PutIndex(origin, trees, hasTransactions);
+        BitSet replaced = new BitSet();
+        puts.keySet().forEach(replaced::set);
+        states.keySet().forEach(state -> copy.states.put(state, rows(state)));
+        marks.keySet().forEach(mark -> copy.marks.put(mark, rows(mark)));
+        copy.states.values().forEach(rows -> rows.andNot(replaced));
+        copy.marks.values().forEach(rows -> rows.andNot(replaced));
+        copy.liveLeases = liveLeases;
+        copy.keyBytes = keyBytes.clone();
+        copy.valueBytes = valueBytes.clone();
+        copy.count = count;
+        copy.totalValueBytes = totalValueBytes - valueBytes(replaced);
+        puts.forEach((row, item) -> {
+            copy.set(row, item);
+            copy.markRestoredLease(row, item);
+        });
+        return copy;
+    }
+
+    private void set(int row, PlanItem<KeyEntry> item) {
         KeyEntry source = item.source();
         keyBytes[row] = item.target().bytes().size();
         valueBytes[row] = source.value().orElse(Bytes.EMPTY).size();
@@ -88,8 +113,11 @@ final class PutIndex {
     /** Completes the index of a restore. Reads the puts that have leases again. */
     void setLiveLeases(Set<Long> live, List<PlanItem<KeyEntry>> puts) {
         liveLeases = Set.copyOf(live);
-        rows(Mark.RESTORED_LEASE).stream().forEach(row -> {
-            RestoredLease lease = origin.restoredLease(puts.get(row), live).orElseThrow();
+        rows(Mark.RESTORED_LEASE).stream().forEach(row -> markRestoredLease(row, puts.get(row)));
+    }
+
+    private void markRestoredLease(int row, PlanItem<KeyEntry> item) {
+        origin.restoredLease(item, liveLeases).ifPresent(lease -> {
             RestoredLease.Counts counts = RestoredLease.Counts.of(List.of(lease));
             mark(row, Mark.LEASE_DROPPED, counts.permanent() > 0);
             mark(row, Mark.LEASE_REPLACED, counts.replaced() > 0);

@@ -34,6 +34,7 @@ final class ScannedSource implements AutoCloseable {
     private final Instant readAt;
     private final Spool<PlanItem<KeyEntry>> spool = PlanItemCodec.newSpool();
     private final Set<Long> leasesWithoutTtl = new HashSet<>();
+    private List<TreePath> pathsOtherThanKeys = List.of();
     private int count;
 
     ScannedSource(Transfer transfer, Instant readAt) {
@@ -42,12 +43,15 @@ final class ScannedSource implements AutoCloseable {
     }
 
     /** Reads all keys. Fails with {@code COMPACTED} rather than mix revisions. Blocks. */
-    PlanOrigin read(KeyAccess source, Consumer<ReadProgress> progress) throws EtcdException, InterruptedException {
+    PlanOrigin read(KeyAccess source, Walk.Mode mode, Consumer<ReadProgress> progress)
+            throws EtcdException, InterruptedException {
         Plan.Kind kind = transfer.kind();
         // The other kinds reuse the leases of their sources.
         boolean wantsTtls = kind == Plan.Kind.IMPORT || kind == Plan.Kind.FROM_SNAPSHOT;
-        SelectionScan scan = new SelectionScan(Walk.atOneRevision(transfer.sources()), wantsTtls, progress, this::add);
+        SelectionScan scan =
+                new SelectionScan(new Walk(transfer.sources(), mode, true), wantsTtls, progress, this::add);
         Scan.Coverage coverage = scan.read(source);
+        pathsOtherThanKeys = scan.pathsOtherThanKeys();
         Plan.Unreadable unreadable = new Plan.Unreadable(coverage.unreadable(), List.of(), false, List.of());
         List<Write.DeletePrefix> directories = scan.directories()
                 .map(path -> path.deleteAll(coverage.revision()))
@@ -83,6 +87,11 @@ final class ScannedSource implements AutoCloseable {
                 && row.ttl().isEmpty()) {
             leasesWithoutTtl.add(row.lease());
         }
+    }
+
+    /** Returns the sources that were found to be directories, or not to exist. */
+    List<TreePath> pathsOtherThanKeys() {
+        return pathsOtherThanKeys;
     }
 
     /** Returns the keys that have been read. Blocks. */

@@ -10,6 +10,7 @@ import io.e3fx.keyspace.task.ReadProgress;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Streams the v3 keys of selected paths, and reports the progress. Used once, by one thread. */
@@ -26,6 +27,7 @@ final class SelectionScan implements Scan.Sink<KeyRow> {
     private final Consumer<ReadProgress> progress;
     private final Receiver receiver;
     private final BitSet directories = new BitSet();
+    private final BitSet singleKeys = new BitSet();
     private int pathIndex;
     private int count;
     private int countBeforePath;
@@ -50,6 +52,14 @@ final class SelectionScan implements Scan.Sink<KeyRow> {
         return directories.stream().mapToObj(walk.paths()::get);
     }
 
+    /** Returns the selected paths that are directories or do not exist. */
+    List<TreePath> pathsOtherThanKeys() {
+        return IntStream.range(0, walk.paths().size())
+                .filter(index -> !singleKeys.get(index))
+                .mapToObj(walk.paths()::get)
+                .toList();
+    }
+
     @Override
     public void entry(KeyRow row) throws EtcdException {
         List<TreePath> paths = walk.paths();
@@ -57,7 +67,9 @@ final class SelectionScan implements Scan.Sink<KeyRow> {
             pathIndex++;
             countBeforePath = count;
         }
-        if (!row.path().equals(paths.get(pathIndex))) {
+        if (row.path().equals(paths.get(pathIndex))) {
+            singleKeys.set(pathIndex);
+        } else {
             directories.set(pathIndex);
         }
         count++;

@@ -100,7 +100,7 @@ public final class TreePlanner {
 
     /** Plans a transfer from any keyspace. */
     public Plan plan(KeyAccess source, Transfer transfer) throws EtcdException, InterruptedException {
-        return DiskLists.fill(files -> plan(source, transfer, _ -> Map.of(), files));
+        return DiskLists.fill(files -> plan(source, transfer, files));
     }
 
     /** Plans a transfer whose sources have just been read. */
@@ -108,16 +108,15 @@ public final class TreePlanner {
         return DiskLists.fill(files -> plan(transfer, wanted, clock.instant(), files));
     }
 
-    private Plan plan(KeyAccess source, Transfer transfer, LeaseTimes leases, DiskLists files)
-            throws EtcdException, InterruptedException {
+    private Plan plan(KeyAccess source, Transfer transfer, DiskLists files) throws EtcdException, InterruptedException {
         Instant startedAt = clock.instant();
         if (source.revisions().isEmpty() || keys.revisions().isEmpty()) {
             List<Subtree> trees = new SubtreeReads(source, bounds, progress).read(transfer.sources());
             return plan(transfer, new WantedEntries(trees, List.of()), startedAt, files);
         }
         try (ScannedSource scanned = new ScannedSource(transfer, startedAt)) {
-            PlanOrigin origin = scanned.read(source, progress);
-            return planner().plan(origin, scanned.puts(leases), files);
+            PlanOrigin origin = scanned.read(source, Walk.Mode.ONE_REVISION, progress);
+            return planner().plan(origin, scanned.puts(_ -> Map.of()), files);
         }
     }
 
@@ -207,25 +206,26 @@ public final class TreePlanner {
             Differences found, KeyNaming naming, String directory, Predicate<TreePath> mayOmit, DiskLists files)
             throws EtcdException, InterruptedException {
         if (!directory.isBlank()) {
-            return withDestination(found, naming.top(naming.prefix(directory)), mayOmit, files);
+            return withDestination(found, Walk.subtree(naming.top(naming.prefix(directory))), mayOmit, files);
         }
         Bytes source = found.fileTraits().source().extent();
         TreePath top = naming.top(naming.hasTextPaths() ? naming.prefix(source.text()) : source);
-        return withDestination(found, top, mayOmit.or(key -> key.bytes().equals(top.bytes())), files);
+        return withDestination(
+                found, Walk.subtree(top), mayOmit.or(key -> key.bytes().equals(top.bytes())), files);
     }
 
     /** Compares a directory in the source keyspace with the target directory in this keyspace. */
     public Differences compareDirectory(KeyAccess source, Plan.Kind kind, Transfer.Route route, Scope scope)
             throws EtcdException, InterruptedException {
         return DiskLists.fill(files -> {
-            Plan plan = plan(source, new Transfer(kind, List.of(route)), _ -> Map.of(), files);
+            Plan plan = plan(source, new Transfer(kind, List.of(route)), files);
             boolean omitsOwnKey = isOwnKeyUnreadable(source, route.source());
             Predicate<TreePath> mayOmit =
                     key -> route.mayComeFrom(key, plan.unreadable().source())
                             || (omitsOwnKey && key.bytes().equals(route.target().bytes()))
                             || (plan.unreadable().hasHiddenKeys() && HiddenKeys.isUnlisted(route.target(), key));
             Differences found = new Differences(plan, Losses.NONE);
-            return scope == Scope.BOTH ? withDestination(found, route.target(), mayOmit, files) : found;
+            return scope == Scope.BOTH ? withDestination(found, Walk.subtree(route.target()), mayOmit, files) : found;
         });
     }
 
@@ -239,29 +239,47 @@ public final class TreePlanner {
                 .anyMatch(range -> range.contains(directory.key()));
     }
 
-    /** Compares paths of a snapshot with the same paths in this keyspace. */
-    public Differences compareSnapshot(KeyAccess snapshot, List<TreePath> paths)
+    /**
+     * Compares paths of a snapshot with the same paths in this v3 keyspace.
+     *
+     * @param leases reads the TTLs that a past revision of the snapshot lacks, to replace leases that no longer exist
+     */
+    public Differences compareSnapshot(KeyAccess snapshot, List<TreePath> paths, LeaseTimes leases, Scope scope)
             throws EtcdException, InterruptedException {
-        return compareSnapshot(snapshot, paths, _ -> Map.of());
-    }
-
-    /** Compares a past revision of a snapshot. The TTLs are needed to replace leases that no longer exist. */
-    public Differences compareSnapshot(KeyAccess past, List<TreePath> paths, LeaseTimes leases)
-            throws EtcdException, InterruptedException {
-        return compareInPlace(past, Plan.Kind.FROM_SNAPSHOT, paths, leases);
+        return DiskLists.fill(
+                files -> compareInPlace(snapshot, inPlace(Plan.Kind.FROM_SNAPSHOT, paths), leases, scope, files));
     }
 
     /** Compares paths at an earlier revision with their current state. Past TTLs are unknown. */
-    public Differences compareRevision(KeyAccess past, List<TreePath> paths)
+    public Differences compareRevision(KeyAccess past, List<TreePath> paths, Scope scope)
             throws EtcdException, InterruptedException {
-        return compareInPlace(past, Plan.Kind.RESTORE, paths, _ -> Map.of());
+        return DiskLists.fill(
+                files -> compareInPlace(past, inPlace(Plan.Kind.RESTORE, paths), _ -> Map.of(), scope, files));
     }
 
-    private Differences compareInPlace(KeyAccess source, Plan.Kind kind, List<TreePath> paths, LeaseTimes leases)
-            throws EtcdException, InterruptedException {
-        Transfer transfer = new Transfer(
+    private static Transfer inPlace(Plan.Kind kind, List<TreePath> paths) {
+        return new Transfer(
                 kind, paths.stream().map(path -> new Transfer.Route(path, path)).toList());
-        return DiskLists.fill(files -> new Differences(plan(source, transfer, leases, files), Losses.NONE));
+    }
+
+    /** A path that is a single key at the source says nothing about the keys that are now below it. */
+    private Differences compareInPlace(
+            KeyAccess source, Transfer transfer, LeaseTimes leases, Scope scope, DiskLists files)
+            throws EtcdException, InterruptedException {
+        try (ScannedSource scanned = new ScannedSource(transfer, clock.instant())) {
+            PlanOrigin origin = scanned.read(source, Walk.Mode.IF_PRESENT, progress);
+            Differences found = new Differences(planner().plan(origin, scanned.puts(leases), files), Losses.NONE);
+            if (scope == Scope.SOURCE_ONLY || scanned.pathsOtherThanKeys().isEmpty()) {
+                return found;
+            }
+            // The scan does not report a directory's own key as unreadable.
+            List<KeyRange> unread =
+                    new ArrayList<>(source.revisions().orElseThrow().unreadable());
+            unread.addAll(origin.unreadable().source());
+            Walk current = new Walk(scanned.pathsOtherThanKeys(), Walk.Mode.IF_PRESENT, true);
+            return withDestination(
+                    found, current, key -> unread.stream().anyMatch(range -> range.contains(key.key())), files);
+        }
     }
 
     /**
@@ -270,10 +288,10 @@ public final class TreePlanner {
      * @param mayOmit matches the keys that reading the source may have missed, such as hidden or unreadable keys; their
      *     absence from the source proves nothing
      */
-    private Differences withDestination(Differences found, TreePath top, Predicate<TreePath> mayOmit, DiskLists files)
+    private Differences withDestination(Differences found, Walk walk, Predicate<TreePath> mayOmit, DiskLists files)
             throws EtcdException, InterruptedException {
         try (Spool<PlanItem<KeyEntry>> current = PlanItemCodec.newSpool()) {
-            List<KeyRange> unreadable = readDestination(top, row -> {
+            List<KeyRange> unreadable = readDestination(walk, row -> {
                 PlanItem<KeyEntry> key = PlanItem.inPlace(row.entry());
                 current.add(
                         row.path().bytes(),
@@ -289,16 +307,16 @@ public final class TreePlanner {
         }
     }
 
-    /** Streams the keys at and below a path, and returns the unreadable ranges. */
-    private List<KeyRange> readDestination(TreePath top, Consumer<KeyRow> sink)
+    /** Streams the keys of a walk, which in v2 has one path, and returns the unreadable ranges. */
+    private List<KeyRange> readDestination(Walk walk, Consumer<KeyRow> sink)
             throws EtcdException, InterruptedException {
         if (keys.revisions().isPresent()) {
-            return new SelectionScan(Walk.subtree(top), false, progress, (_, row) -> sink.accept(row))
+            return new SelectionScan(walk, false, progress, (_, row) -> sink.accept(row))
                     .read(keys)
                     .unreadable();
         }
         Subtree tree =
-                new SubtreeReads(keys, bounds, progress).read(List.of(top)).getFirst();
+                new SubtreeReads(keys, bounds, progress).read(walk.paths()).getFirst();
         tree.keys().forEach(sink);
         return tree.unreadable();
     }

@@ -37,6 +37,7 @@ final class PathRead {
     private final Deque<KeyValue> undecided = new ArrayDeque<>();
 
     private final List<KeyRow> decided = new ArrayList<>();
+    private boolean hasOwnKey;
     private boolean hasKeysBelow;
 
     PathRead(V3Calls calls, RangeScan ranges, TreePath path, boolean wantsValues, Scan.Sink<KeyRow> sink) {
@@ -61,6 +62,24 @@ final class PathRead {
 
     /** Reads the key at the path and all keys below it, as specified by {@link Walk.Mode#SUBTREE}. */
     void subtree() throws EtcdException, InterruptedException {
+        subtreeIfPresent();
+        if (hasOwnKey || hasKeysBelow || path.isRoot()) {
+            return;
+        }
+        Endpoint endpoint = calls.rotation().endpoints().getFirst();
+        throw !ranges.mayRead(Pairs.bytes(path.bytes()))
+                        && ranges.readable(ByteRange.of(path.range())).isEmpty()
+                ? GrpcErrors.rejected(
+                        EtcdException.Reason.PERMISSION_DENIED,
+                        "permission denied",
+                        path.toString(),
+                        ranges.revision(),
+                        endpoint)
+                : GrpcErrors.notFound(path.toString(), ranges.revision(), endpoint);
+    }
+
+    /** Like {@link #subtree}, but finding no key is not a failure. */
+    void subtreeIfPresent() throws EtcdException, InterruptedException {
         ByteString key = Pairs.bytes(path.bytes());
         boolean isReadable = !path.isRoot() && ranges.mayRead(key);
         List<KeyValue> own =
@@ -68,19 +87,10 @@ final class PathRead {
         if (!path.isOwnKey()) {
             below();
         }
-        if (!own.isEmpty()) {
+        hasOwnKey = !own.isEmpty();
+        if (hasOwnKey) {
             report(hasKeysBelow ? path.asOwnKey() : path, own.getFirst());
             emitDecided();
-        } else if (!hasKeysBelow && !path.isRoot()) {
-            Endpoint endpoint = calls.rotation().endpoints().getFirst();
-            throw !isReadable && ranges.readable(ByteRange.of(path.range())).isEmpty()
-                    ? GrpcErrors.rejected(
-                            EtcdException.Reason.PERMISSION_DENIED,
-                            "permission denied",
-                            path.toString(),
-                            ranges.revision(),
-                            endpoint)
-                    : GrpcErrors.notFound(path.toString(), ranges.revision(), endpoint);
         }
     }
 

@@ -117,7 +117,7 @@ public final class V3Tree extends V3Keys implements KeyAccess {
     @Override
     public Scan.Coverage walk(Walk walk, Scan.Sink<KeyRow> sink) throws EtcdException, InterruptedException {
         RangeScan ranges = new RangeScan(calls, retries);
-        if (walk.mode() == Walk.Mode.ONE_REVISION) {
+        if (walk.mode() == Walk.Mode.ONE_REVISION || walk.mode() == Walk.Mode.IF_PRESENT) {
             ranges.pin();
             if (walk.paths().size() > 1) {
                 ranges.expect(
@@ -133,6 +133,7 @@ public final class V3Tree extends V3Keys implements KeyAccess {
             PathRead read = new PathRead(calls, ranges, path, walk.wantsValues(), sink);
             switch (walk.mode()) {
                 case SUBTREE, ONE_REVISION -> read.subtree();
+                case IF_PRESENT -> read.subtreeIfPresent();
                 case BELOW -> read.below();
             }
         }

@@ -1,0 +1,195 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.keys.undo.ChangesTool;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.testkit.TestCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+
+/** Everyday tasks that change several keys in one go, with the mouse and the keyboard. */
+class FinishingTasksTest extends EditorWindow {
+
+    @Test
+    void returnsToTheStateBeforeATestRunAndUndoesThat() {
+        put("/app/changed", "old");
+        put("/app/deleted", "old");
+        long revision = cluster.revision();
+        Map<String, String> before = values(cluster);
+        put("/app/changed", "new");
+        cluster.delete("/app/deleted");
+        put("/app/added", "new");
+        put("/scratch/added", "new");
+        Map<String, String> after = values(cluster);
+        connect();
+
+        previewRestoreOf(revision);
+        driver.expect("the added keys", () -> driver.shows("/app/added") && driver.shows("/scratch/added"));
+        assertThat(driver.shows("Restore 2 keys, overwriting 1")).isTrue();
+        driver.click("#differences-all");
+        driver.click("Create 1 key, update 1 key, delete 2 keys");
+        assertThat(values(cluster)).isEqualTo(before);
+
+        driver.choose(ChangesTool.UNDO);
+        driver.expect("the undo", () -> values(cluster).equals(after));
+    }
+
+    @Test
+    void restoreDeletesOnlyInItsDirectoryAndOnlyWhatWasPreviewed() {
+        put("/app/kept", "old");
+        long revision = cluster.revision();
+        List.of("/app/added", "/app/rewritten", "/app2", "/other/added").forEach(key -> put(key, "new"));
+        connect();
+        driver.reveal("/app");
+
+        previewRestoreOf(revision);
+        driver.expect("the added keys", () -> driver.showsPartly("2 only here"));
+        assertThat(driver.isUsable("#dialog-action")).isFalse();
+        driver.click("#differences-all");
+        put("/app/rewritten", "newer");
+        driver.click("Delete 2 keys");
+
+        assertThat(values(cluster)).containsOnlyKeys("/app/kept", "/app/rewritten", "/app2", "/other/added");
+    }
+
+    @Test
+    void promotesAKeyWithAnotherHost() {
+        TestCluster production = cluster;
+        connect();
+        driver.choose(AppCommand.PRODUCTION);
+        cluster = kit.cluster();
+        put("/app/db", "{\"host\":\"staging\",\"pool\":20}");
+        connect();
+        driver.reveal("/app/db");
+
+        driver.copyToOtherCluster();
+        driver.expect("the value", () -> driver.isUsable("#preview-value"));
+        replaceInPreview("staging", "prod");
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("#dialog-action");
+
+        assertThat(values(production)).isEqualTo(Map.of("/app/db", "{\"host\":\"prod\",\"pool\":20}"));
+        assertThat(production.entry("/app/db").orElseThrow().version()).isEqualTo(1);
+        assertThat(get("/app/db")).contains("staging");
+    }
+
+    @Test
+    void editedCopyOfAnIdenticalKeyDetachesItsLeaseOnlyIfSelected() {
+        put("/staging/db", "same");
+        long lease = cluster.grantLease(Duration.ofHours(1));
+        cluster.put("/prod/db", "same", lease);
+        connect();
+        driver.reveal("/staging/db");
+        driver.choose(AppCommand.COPY_TO);
+        driver.enter("#transfer-place", "/prod/db");
+        driver.press(KeyCode.ENTER);
+
+        replaceInPreview("same", "other");
+        driver.expect("the warning", () -> driver.showsPartly("expiry would change"));
+        assertThat(driver.isUsable("#transfer-place")).isFalse();
+        driver.click("#plan-OVERWRITE");
+        assertThat(driver.shows("Update 1 key")).isFalse();
+        driver.click("#plan-leased");
+        assertThat(driver.shows("Update 1 key")).isTrue();
+        driver.click("#preview-discard");
+
+        assertThat(driver.isUsable("#transfer-place")).isTrue();
+        assertThat(driver.shows("Update 1 key")).isFalse();
+    }
+
+    @Test
+    void importWritesEditedValuesAfterAWarningOfBrokenJson() throws Exception {
+        put("/a", "{\"host\":\"prod\"}");
+        put("/b", "same");
+        Path file = Files.writeString(
+                home.resolve("keys.properties"), "/a={\"host\":\"staging\"}\r\n/b=same\r\n/c=staging\r\n");
+        connect();
+        driver.choose(AppCommand.IMPORT);
+        driver.type(file + "\n");
+        driver.expect("the preview", () -> driver.shows("Create 1 key, update 1 key"));
+
+        driver.click("/a");
+        driver.click("#preview-edit");
+        replaceInPreview("staging", "prod");
+        driver.expect("nothing to update", () -> driver.shows("Create 1 key"));
+        replaceInPreview("}", "");
+        driver.click("/b");
+        replaceInPreview("same", "other");
+        driver.expect("both edits", () -> driver.shows("Create 1 key, update 2 keys"));
+        assertThat(driver.isUsable("#differences-directory")).isFalse();
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("#dialog-action");
+        driver.expect("the warning", () -> driver.showsPartly("The edited value of /a is not valid JSON"));
+        driver.click("/a");
+        driver.click("#preview-value");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type("[]");
+        driver.click("#dialog-action");
+
+        assertThat(values(cluster)).isEqualTo(Map.of("/a", "[]", "/b", "other", "/c", "staging"));
+    }
+
+    @Test
+    void replacesAPasswordInThreeDirectoriesInOneTransaction() {
+        put("/billing/db", "{\"city\":\"\\u5317\\u4eac\",\"password\":\"hunter2\"}");
+        put("/cart/url", "pg://app:hunter2@db\r\n");
+        put("/pay/password", "hunter2");
+        put("/notes/hunter2", "retired");
+        connect();
+        long revision = cluster.revision();
+
+        driver.choose(SearchTool.OPEN);
+        driver.type("hunter2");
+        driver.advance(Duration.ofSeconds(1));
+        driver.click("#search-values");
+        driver.click("#search-replace");
+        driver.type("s3$cret\n");
+        driver.expect("the key that is left out", () -> driver.shows("The value has no match"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("Replace in 3 values");
+        driver.expect("the review", () -> driver.showsPartly("Save 3 drafts"));
+        assertThat(cluster.revision()).isEqualTo(revision);
+        driver.click("#dialog-action");
+
+        assertThat(cluster.revision()).isEqualTo(revision + 1);
+        assertThat(values(cluster))
+                .isEqualTo(Map.of(
+                        "/billing/db", "{\"city\":\"\\u5317\\u4eac\",\"password\":\"s3$cret\"}",
+                        "/cart/url", "pg://app:s3$cret@db\r\n",
+                        "/pay/password", "s3$cret",
+                        "/notes/hunter2", "retired"));
+    }
+
+    private void previewRestoreOf(long revision) {
+        driver.choose(AppCommand.BROWSE_REVISION);
+        driver.enter("#revision", String.valueOf(revision));
+        driver.press(KeyCode.ENTER);
+        driver.click("#revision-restore");
+    }
+
+    private void replaceInPreview(String old, String by) {
+        driver.click("#preview-value");
+        driver.press(KeyCode.SHORTCUT, KeyCode.F);
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type(old);
+        driver.advance(Duration.ofSeconds(1));
+        driver.press(KeyCode.ESCAPE);
+        driver.press(KeyCode.BACK_SPACE);
+        driver.type(by);
+    }
+
+    private static Map<String, String> values(TestCluster of) {
+        return of.entries().stream()
+                .collect(Collectors.toMap(
+                        entry -> entry.key().toString(), entry -> entry.value().toString()));
+    }
+}

@@ -171,7 +171,7 @@ class EverydayLocalTasksIT {
                 "the address is announced",
                 () -> driver.showsToast(
                         isOnline ? "default accepts other computers at http://" : "no network address"));
-        driver.choose(AppCommand.SHARED_ADDRESS);
+        driver.choose(AppCommand.SHARE_LOCAL);
         driver.click("#share-password");
         String password = FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString());
         String url = FxExtension.onFx(() -> driver.robot()

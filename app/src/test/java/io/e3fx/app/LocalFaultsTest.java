@@ -201,8 +201,12 @@ class LocalFaultsTest extends KitWindow {
         driver.click("#dialog-action");
         driver.advance(Duration.ofSeconds(3));
         driver.expect("the badge", () -> driver.showsPartly("Lost responses"));
+        driver.open("keys");
+        driver.expect("the tab's mark", () -> driver.shows("Client fault"));
+        driver.open("overview");
         driver.click("#heal-m2");
         driver.advance(Duration.ofSeconds(3));
+        driver.expect("no mark", () -> !driver.shows("Client fault"));
 
         askForClientFault();
         driver.robot()

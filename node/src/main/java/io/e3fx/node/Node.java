@@ -2,6 +2,7 @@ package io.e3fx.node;
 
 import io.e3fx.node.api.admin.AdminEndpoint;
 import io.e3fx.node.api.admin.AdminGuard;
+import io.e3fx.node.api.admin.AdminLearners;
 import io.e3fx.node.api.admin.AdminToken;
 import io.e3fx.node.api.http.Api;
 import io.e3fx.node.api.http.ApiLimits;
@@ -203,8 +204,10 @@ final class Node implements AutoCloseable {
         V2Api v2 = new V2Api(
                 member, consensus.memberChanges(), hub, v2Availability(config), V2Limits.DEFAULT, token::isPresentedBy);
         MetricsApi metrics = new MetricsApi(member, hub::watchers, feed::watchers);
-        List<Api> apis =
-                List.of(new AdminEndpoint(member, faults, new AdminGuard(token, v2::requireRootUser)), v2, metrics);
+        AdminLearners learners =
+                new AdminLearners(consensus.memberChanges(), config.cluster().maxLearners(), member.clock());
+        List<Api> apis = List.of(
+                new AdminEndpoint(member, faults, new AdminGuard(token, v2::requireRootUser), learners), v2, metrics);
 
         closeOnStop(new ApiServer(
                         apiSettings,

@@ -2,6 +2,7 @@ package io.e3fx.node;
 
 import io.e3fx.node.api.admin.AdminEndpoint;
 import io.e3fx.node.api.admin.AdminGuard;
+import io.e3fx.node.api.admin.AdminLearners;
 import io.e3fx.node.api.admin.AdminToken;
 import io.e3fx.node.api.http.Api;
 import io.e3fx.node.api.http.ServedMember;
@@ -54,7 +55,9 @@ public final class InMemoryApis {
         V2Api v2 = new V2Api(member, changes(member), hub, offer, limits, token::isPresentedBy);
         AdminGuard guard = new AdminGuard(token, v2::requireRootUser);
         return List.of(
-                new AdminEndpoint(member, faults, guard), v2, new MetricsApi(member, hub::watchers, feed::watchers));
+                new AdminEndpoint(member, faults, guard, new AdminLearners(changes(member), 1, member.clock())),
+                v2,
+                new MetricsApi(member, hub::watchers, feed::watchers));
     }
 
     public Rpcs grpc(ServedMember member, LeaseTimes leases, V3Limits limits, AuthSettings auth) {

@@ -8,6 +8,7 @@ import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.launcher.cli.eject.Shell;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,6 +34,16 @@ public enum QuickStartCommands {
     /** Whether a local cluster serves the example's API. It can disable only v2. */
     public boolean isServed(KeyCounts counts) {
         return api == ApiVersion.V3 || counts.serves(api);
+    }
+
+    /**
+     * Returns the line that points a shell's later commands at a local cluster, in this example's API. It also names the
+     * default cluster, because an earlier such line may have selected another.
+     */
+    public String envLine(RequestText member, String localCluster) {
+        Shell shell = member.os().isWindows() ? Shell.POWERSHELL : Shell.SH;
+        return shell.evaluate(
+                shell.line(member.programs().e3fx("env", localCluster, "--api", api == ApiVersion.V2 ? "2" : "3")));
     }
 
     /** Returns the write, and then the read. */

@@ -59,7 +59,7 @@ public final class LocalOverview extends VBox {
         sharing = Nodes.row(
                 "overview-line",
                 address,
-                button("overview-address", "menu.sharedAddress", settings::showAddress),
+                button("overview-address", "share.address", settings::share),
                 button("overview-unshare", "share.stop", settings::stopSharing));
         Node healing = Nodes.row("overview-line", button("heal-all", "menu.healAll", () -> {
             // The button is about to disappear, and the focus must not land on one that stops a member.

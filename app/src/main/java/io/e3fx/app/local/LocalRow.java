@@ -103,7 +103,7 @@ public final class LocalRow extends VBox implements AutoCloseable {
         cancel = button("cancel", "local.cancel", model::stop, Styles.FLAT);
         closeButton = button("close", "local.forget", model::dismissFailure, Styles.FLAT);
         move = button("move", "local.move", () -> actions.move(model), Styles.SMALL);
-        sharedAddress = button("address", "menu.sharedAddress", () -> actions.showSharedAddress(model), Styles.SMALL);
+        sharedAddress = button("address", "share.address", () -> actions.showSharedAddress(model), Styles.SMALL);
         List.of(cancel, stop).forEach(Nodes::ignoreDoubleClicks);
         row.setButtons(List.of(start, open), List.of(stop, cancel, closeButton));
 

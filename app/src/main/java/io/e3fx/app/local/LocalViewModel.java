@@ -246,13 +246,17 @@ public final class LocalViewModel implements AutoCloseable {
         return pending.get() == Pending.NONE && state() instanceof LocalState.Present;
     }
 
-    /** Stops the cluster, and replaces its data. {@code done} receives the error, if any. */
+    /** Stops the cluster, and replaces its data. If that fails, a running cluster restarts. {@code done} receives the error, if any. */
     void reset(FreshStart checked, Consumer<Optional<String>> done) {
+        boolean wasRunning = state().isRunning();
         stopAndChange(checked::replaceData, problem -> {
             if (problem.isEmpty()) {
                 dismissFailure();
             }
             done.accept(problem);
+            if (problem.isPresent() && wasRunning && isStopped()) {
+                start(() -> {});
+            }
         });
     }
 

@@ -68,7 +68,12 @@ public final class ResetDialog extends RequestDialog {
         backup.warningProperty()
                 .subscribe(warns -> action().setText(
                                 texts.get(warns ? "resetCluster.anyway" : "resetCluster.action", cluster.name())));
-        append(message(texts.get("resetCluster.sentence")), empty, toSnapshot, backup);
+        append(
+                message(texts.get("resetCluster.sentence")),
+                message(texts.get("resetCluster.watchers")),
+                empty,
+                toSnapshot,
+                backup);
         widen();
         markDestructive();
         writesThrough(gate, Impact.BULK);

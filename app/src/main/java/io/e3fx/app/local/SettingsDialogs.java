@@ -10,16 +10,20 @@ import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.ClusterMove;
 import io.e3fx.launcher.cluster.ExtraFlags;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.MemberQuota;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.os.OperatingSystem;
+import io.e3fx.text.Sizes;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.control.Label;
 
 /** The dialogs that change the settings of an existing local cluster. They restart a running one. Confined to the FX thread. */
 public record SettingsDialogs(LocalViewModel cluster, WindowHost host, Background background, Texts texts) {
@@ -41,6 +45,7 @@ public record SettingsDialogs(LocalViewModel cluster, WindowHost host, Backgroun
         Form form = new Form(host.window(), Icon.CLUSTER, texts, "clusterSettings", cluster.name())
                 .add(memory)
                 .add(flags)
+                .add(quotaWarning(MemberQuota.of(stored), memory, flags))
                 .add(port)
                 .paragraph(moveHint())
                 .add(share)
@@ -71,10 +76,32 @@ public record SettingsDialogs(LocalViewModel cluster, WindowHost host, Backgroun
         });
     }
 
+    /** Says what a lower quota may discard. It cannot always be rejected, because only running members know their size. */
+    private Node quotaWarning(MemberQuota stored, MemoryField memory, FlagsField flags) {
+        Label warning = Nodes.paragraph("", "remark");
+        warning.setId("quota-warning");
+        Runnable update = () -> warning.setText(enteredQuota(memory, flags)
+                .filter(quota -> quota.isBelow(stored))
+                .map(quota -> texts.get("clusterSettings.lowersQuota", Sizes.text(quota.bytes())))
+                .orElse(""));
+        memory.input().textProperty().subscribe(update);
+        flags.input().textProperty().subscribe(update);
+        return Nodes.shownWhen(warning, warning.textProperty().isNotEmpty());
+    }
+
+    private static Optional<MemberQuota> enteredQuota(MemoryField memory, FlagsField flags) {
+        try {
+            return Optional.of(MemberQuota.of(memory.value(), flags.value()));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
     /** Runs before the members stop, so that a typing error interrupts no client. */
     private LocalStatePoll.Change check(Input input, int currentPort) throws ClusterException, InterruptedException {
         KnownCluster known = new KnownCluster(cluster.folder());
         var _ = ExtraFlags.check(input.flags());
+        MemberQuota.of(input.memory(), input.flags()).requireKeepsData(known);
         if (input.firstPort() != currentPort) {
             ClusterMove.check(known, input.firstPort());
         }
@@ -86,16 +113,12 @@ public record SettingsDialogs(LocalViewModel cluster, WindowHost host, Backgroun
     }
 
     /** Shows the network address, or offers to share a cluster that has none. */
-    public void showAddress() {
+    public void share() {
         if (cluster.isSetToShare()) {
             new SharedAddress(cluster, host, texts).show();
         } else {
-            share();
+            changeAccess("shareCluster", ShareField.effect(OperatingSystem.current(), texts), ClusterSpec.ANY.shared());
         }
-    }
-
-    public void share() {
-        changeAccess("shareCluster", ShareField.effect(OperatingSystem.current(), texts), ClusterSpec.ANY.shared());
     }
 
     public void stopSharing() {

@@ -26,7 +26,7 @@ record SharedAddress(LocalViewModel cluster, WindowHost host, Texts texts) {
     /** Shows a notification that leads to the dialog. */
     void announce() {
         cluster.readSharedAccess(shared -> {
-            String action = texts.get("menu.sharedAddress");
+            String action = texts.get("share.address");
             if (shared.mayAdmitGuests()) {
                 host.warn(texts.get("share.open", cluster.name()), action, this::show);
                 return;

@@ -178,8 +178,6 @@ public record AppCommand(
     public static final AppCommand COPY_ENDPOINTS =
             new AppCommand("copyEndpoints", Icon.COPY, Place.PAGE, Needs.of(LIVE));
     public static final AppCommand TERMINAL = new AppCommand("terminal", Icon.TERMINAL, Place.PAGE, Needs.of(LIVE));
-    public static final AppCommand SHARED_ADDRESS =
-            new AppCommand("sharedAddress", Icon.CONNECT, Place.PAGE, Needs.of(LIVE));
     public static final AppCommand LOAD_SAMPLES =
             new AppCommand("loadSamples", Icon.BOOK, Place.PAGE, Needs.of(Need.PUT, Target.ANYWHERE, LOCAL_OR_EMPTY));
     public static final AppCommand EDIT = new AppCommand(

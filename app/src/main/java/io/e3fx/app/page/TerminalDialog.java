@@ -4,11 +4,14 @@ import io.e3fx.app.copyas.QuickStartCommands;
 import io.e3fx.app.copyas.RequestText;
 import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
+import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -20,13 +23,16 @@ public final class TerminalDialog {
 
     private TerminalDialog() {}
 
+    /** The cluster that the commands reach. A local one also gets the line that sets a shell's variables. */
+    public record Target(String name, boolean isLocal) {}
+
     /** Starts with an example for the keyspace that the tab shows. */
-    public static void show(Window owner, ShownCluster cluster, Texts texts) {
-        cluster.withRequestText(member ->
-                show(owner, member, QuickStartCommands.of(cluster.session().access()), texts));
+    public static void show(Window owner, ShownCluster cluster, Target target, Texts texts) {
+        cluster.withRequestText(member -> show(
+                owner, target, member, QuickStartCommands.of(cluster.session().access()), texts));
     }
 
-    public static void show(Window owner, RequestText member, QuickStartCommands first, Texts texts) {
+    public static void show(Window owner, Target target, RequestText member, QuickStartCommands first, Texts texts) {
         ObjectProperty<QuickStartCommands> selected = new SimpleObjectProperty<>(first);
         // Hidden examples keep their space, so that the dialog does not change its size.
         StackPane examples = new StackPane();
@@ -40,7 +46,14 @@ public final class TerminalDialog {
             lines.visibleProperty().bind(selected.isEqualTo(example));
             examples.getChildren().add(lines);
         }
-        Dialogs.show(owner, Icon.TERMINAL, texts.get("terminal.title"), programs(selected, texts), examples);
+        List<Node> parts = new ArrayList<>(List.of(programs(selected, texts), examples));
+        if (target.isLocal()) {
+            CommandBox env = new CommandBox("", texts);
+            env.setId("terminal-env");
+            selected.subscribe(example -> env.setLine(example.envLine(member, target.name())));
+            parts.add(RequestDialog.field(texts.get("terminal.env"), env));
+        }
+        Dialogs.show(owner, Icon.TERMINAL, texts.get("terminal.title", target.name()), parts.toArray(Node[]::new));
     }
 
     /** Creates the buttons that select an example. */

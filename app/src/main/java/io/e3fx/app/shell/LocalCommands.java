@@ -155,6 +155,7 @@ final class LocalCommands implements LocalRow.Actions {
                                 stored,
                                 access -> TerminalDialog.show(
                                         host.window(),
+                                        new TerminalDialog.Target(cluster.name(), true),
                                         RequestText.to(access, member),
                                         QuickStartCommands.ETCDCTL,
                                         texts))));
@@ -162,7 +163,7 @@ final class LocalCommands implements LocalRow.Actions {
 
     @Override
     public void showSharedAddress(LocalViewModel cluster) {
-        settings(cluster).showAddress();
+        settings(cluster).share();
     }
 
     /** Returns an action for each cluster, which opens it as its button on the welcome page does. */

@@ -380,7 +380,6 @@ public final class MainWindow implements AutoCloseable {
                 .enableWhen(AppCommand.KEEP_RUNNING, observeLocal(LocalViewModel::canToggleKeepRunning))
                 .enableWhen(AppCommand.ZOOM_IN, theme.zoomPercentProperty().isNotEqualTo(Theme.ZOOMS.getLast()))
                 .enableWhen(AppCommand.ZOOM_OUT, theme.zoomPercentProperty().isNotEqualTo(Theme.ZOOMS.getFirst()));
-        commands.offerWhen(AppCommand.SHARE_LOCAL, observeLocal(cluster -> !cluster.isSetToShare()));
         commands.offerWhen(AppCommand.UNSHARE_LOCAL, observeLocal(LocalViewModel::isSetToShare));
     }
 

@@ -227,9 +227,7 @@ final class MenuModel {
                         item(AppCommand.LOCAL_SETTINGS),
                         item(AppCommand.SHARE_LOCAL),
                         item(AppCommand.UNSHARE_LOCAL),
-                        menu(
-                                "addresses",
-                                items(AppCommand.COPY_ENDPOINTS, AppCommand.TERMINAL, AppCommand.SHARED_ADDRESS))),
+                        menu("addresses", items(AppCommand.COPY_ENDPOINTS, AppCommand.TERMINAL))),
                 Stream.concat(items(Place.CLUSTER).stream(), Stream.of(menu("faults", items(Place.FAULTS))))
                         .toList(),
                 items(AppCommand.RECONNECT, AppCommand.ALLOW_CHANGES, AppCommand.PROTECT_KEYS, AppCommand.PRODUCTION));

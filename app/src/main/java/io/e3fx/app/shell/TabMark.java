@@ -2,26 +2,32 @@ package io.e3fx.app.shell;
 
 import io.e3fx.app.cluster.health.HealthViewModel.Badge;
 import io.e3fx.app.cluster.members.Downtime;
+import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.shell.workspace.ClusterViewModel;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 
 /**
  * The graphic of a cluster's tab. It shows the cluster's icon or colour, its title, tags and key count. During an alarm
- * or an outage, it also shows a badge.
+ * or an outage, it also shows a badge, and another one while a client fault is active.
  */
 final class TabMark extends HBox {
 
     private final Texts texts;
     private final Label badge = Nodes.unshrinkable(Nodes.label("", "tag", "tab-problem"));
+    private final Label fault = Nodes.unshrinkable(Nodes.label("", "tag", "tab-fault"));
+    private final Tooltip faultNames = new Tooltip();
 
     TabMark(Node icon, String title, Node tags, Node total, Texts texts) {
         this.texts = texts;
@@ -35,7 +41,9 @@ final class TabMark extends HBox {
                         name,
                         tags,
                         total,
-                        Nodes.shownWhen(badge, badge.textProperty().isNotEmpty()));
+                        Nodes.shownWhen(badge, badge.textProperty().isNotEmpty()),
+                        Nodes.shownWhen(fault, fault.textProperty().isNotEmpty()));
+        fault.setTooltip(faultNames);
     }
 
     void show(ClusterViewModel cluster) {
@@ -49,6 +57,19 @@ final class TabMark extends HBox {
         badge.setText(problem.map(Badge::text).orElse(""));
         problem.ifPresent(shown -> Nodes.toggleStyleClass(badge, "degraded", shown.tone() == Banner.Tone.WARNING));
         problem.ifPresent(shown -> Nodes.toggleStyleClass(badge, "calm", shown.tone() == Banner.Tone.INFO));
+        showClientFaults(cluster.members().faultsProperty().get());
+    }
+
+    /** A client fault leaves the cluster healthy, so nothing else explains it outside the overview. */
+    private void showClientFaults(List<InjectedFault> faults) {
+        String names = faults.stream()
+                .flatMap(injected -> injected.client().stream())
+                .map(client -> InjectedFault.name(client, texts))
+                .distinct()
+                .collect(Collectors.joining("\n"));
+        fault.setText(names.isEmpty() ? "" : texts.get("badge.clientFault"));
+        fault.setAccessibleHelp(names);
+        faultNames.setText(names);
     }
 
     private static Optional<String> outage(ClusterViewModel cluster) {

@@ -143,7 +143,7 @@ class WorkspaceTest {
         needed.removeAll(Set.of(AppCommand.ALLOW_CHANGES, AppCommand.PROTECT_KEYS));
         // These commands exist only for local clusters.
         needed.removeAll(Set.of(LogsTool.OPEN, ExperimentsTool.OPEN, ExperimentsTool.CANCEL));
-        needed.removeAll(Set.of(AppCommand.SHARED_ADDRESS, AppCommand.CLIENT_FAULT, AppCommand.HEAL_ALL));
+        needed.removeAll(Set.of(AppCommand.CLIENT_FAULT, AppCommand.HEAL_ALL));
         // This command exists only for local clusters and those that are known to be empty.
         needed.remove(AppCommand.LOAD_SAMPLES);
         // This command does not exist for v2, which has no maintenance API; see OverviewWindowTest.

@@ -16,7 +16,7 @@ final class CommandGroups {
             new Group("Get started", "app up down status etcdctl env run"),
             new Group("Move keys and backups", "import export save recover"),
             new Group("Diagnose any cluster", "doctor du bench"),
-            new Group("Manage local clusters", "ls ps logs start stop lead add remove wipe reset eject"),
+            new Group("Manage local clusters", "ls ps logs start stop lead add promote remove wipe reset eject"),
             new Group("Inject faults into a local cluster", "kill pause resume isolate slow fault heal experiment"),
             new Group("Other commands", "node ctl completion help version"));
 

@@ -171,6 +171,7 @@ public final class Main {
         commands.put("heal", () -> new FaultCommands.Heal(context));
         commands.put("experiment", () -> new ExperimentCommand(context));
         commands.put("add", () -> new MembershipCommands.Add(context));
+        commands.put("promote", () -> new MembershipCommands.Promote(context));
         commands.put("remove", () -> new MembershipCommands.Remove(context));
         commands.put("wipe", () -> new MembershipCommands.Wipe(context));
         commands.put("reset", () -> new ResetCommand(context));

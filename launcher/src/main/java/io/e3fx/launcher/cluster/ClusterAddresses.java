@@ -35,7 +35,12 @@ public record ClusterAddresses(ClusterLayout own, List<MemberLayout> taken) {
         for (ClusterStatus.ObservedMember observed : status.members()) {
             boolean isTaken = observed.state().processId().isEmpty()
                     && hasListener(layout, observed.member().ports().clientPort());
-            (isTaken ? taken : own).add(observed.member());
+            if (isTaken) {
+                taken.add(observed.member());
+            } else if (!observed.member().isLearner()) {
+                // A learner rejects most requests, so its address is not for clients.
+                own.add(observed.member());
+            }
         }
         return new ClusterAddresses(new ClusterLayout(layout.folder(), own, layout.settings()), taken);
     }

@@ -158,7 +158,7 @@ public final class ClusterMove {
         for (MemberLayout member : cluster.members()) {
             Optional<String> key = switch (member.origin()) {
                 case INITIAL -> Optional.of(member.name());
-                case JOINED -> joinedId(member);
+                case JOINED, LEARNER -> joinedId(member);
             };
             key.ifPresent(text -> entries.add(text + "=" + member.peerUrl()));
         }

@@ -67,8 +67,32 @@ record ClusterOpening(
      * @throws ClusterException if a port or the directory cannot be used
      */
     static ClusterOpening of(Path folder, ClusterSpec spec) throws ClusterException, InterruptedException {
-        ClusterOpening opening =
-                locked(folder, OwnerLock::acquire, (files, lock) -> initialize(folder, files, lock, spec));
+        return of(folder, (files, lock) -> initialize(folder, files, lock, spec));
+    }
+
+    /** Like {@link #of}, but replaces the data of the stopped cluster. The old data stays until the new is on disk. */
+    static ClusterOpening replacing(Path folder, ClusterSpec spec) throws ClusterException, InterruptedException {
+        return of(folder, (files, lock) -> {
+            KnownCluster known = new KnownCluster(folder);
+            requireStopped(files, known.name());
+            DataReplacement replacement = new DataReplacement(files);
+            ClusterOpening opening;
+            try {
+                Optional<ClusterRecord> stored = known.isReadable() ? files.record() : Optional.empty();
+                opening = bootstrap(files, replacement.stage(), lock, stored, spec);
+            } catch (IOException | ClusterException | InterruptedException e) {
+                replacement.finish();
+                throw e;
+            }
+            replacement.commit();
+            dropDefaultApi(opening, spec);
+            return opening;
+        });
+    }
+
+    private static ClusterOpening of(Path folder, Initializer initializer)
+            throws ClusterException, InterruptedException {
+        ClusterOpening opening = locked(folder, OwnerLock::acquire, initializer);
         try {
             new ClusterSetup(folder)
                     .prepare(ClusterLayout.of(folder, opening.cluster()).access());
@@ -142,6 +166,15 @@ record ClusterOpening(
             ClusterRecord cluster = changeSettings(files, stored.get(), spec);
             return reopen(files, lock, cluster, cluster.ports().keySet());
         }
+        ClusterOpening opening = bootstrap(files, files, lock, stored, spec);
+        dropDefaultApi(opening, spec);
+        return opening;
+    }
+
+    /** Writes the record, snapshot and seed marker of a new cluster to {@code target}. */
+    private static ClusterOpening bootstrap(
+            ClusterFiles files, ClusterFiles target, FileChannel lock, Optional<ClusterRecord> stored, ClusterSpec spec)
+            throws IOException, ClusterException, InterruptedException {
         ClusterRecord wanted = spec.initialRecord(stored);
         ClusterSettings settings =
                 stored.map(ClusterRecord::settings).orElse(ClusterSettings.NONE).changedBy(spec);
@@ -153,19 +186,22 @@ record ClusterOpening(
         // Hold the lock until the ports are saved, so that no other process selects the same ports.
         try (ClustersLock _ = ClustersLock.acquire(files.clustersFolder())) {
             PortPlan plan = PortPlan.bootstrapping(
-                    wanted.ports(), ClusterHome.portsOfOtherClusters(folder), PortProbe.of(settings));
+                    wanted.ports(), ClusterHome.portsOfOtherClusters(files.folder()), PortProbe.of(settings));
             ClusterRecord cluster = plan.applyTo(wanted).with(settings.withNewToken());
-            Seeding.begin(files, spec);
-            Files.deleteIfExists(secrets(folder, cluster).authMarker());
-            if (!spec.security().equals(Security.NONE)) {
-                Files.deleteIfExists(files.defaultApiFile());
-            }
-            Files.deleteIfExists(files.initialSnapshot());
+            Seeding.begin(target, spec);
+            Files.deleteIfExists(secrets(target.folder(), cluster).authMarker());
+            Files.deleteIfExists(target.initialSnapshot());
             if (spec.snapshot().isPresent()) {
-                spec.snapshot().get().copyTo(files.initialSnapshot());
+                spec.snapshot().get().copyTo(target.initialSnapshot());
             }
-            files.save(cluster);
+            target.save(cluster);
             return new ClusterOpening(files, lock, cluster, plan.shifts(), Map.of());
+        }
+    }
+
+    private static void dropDefaultApi(ClusterOpening opening, ClusterSpec spec) throws IOException {
+        if (!spec.security().equals(Security.NONE)) {
+            Files.deleteIfExists(opening.files().defaultApiFile());
         }
     }
 

@@ -83,7 +83,7 @@ public record ClusterStatus(
 
     /** Returns the state of the quorum, counting only running, unpaused members as available. */
     public Quorum quorum() {
-        return new Quorum(members.size(), awake().size());
+        return Quorum.of(members.stream().map(ObservedMember::member).toList(), awake());
     }
 
     /** Returns the members that are running and not paused. */

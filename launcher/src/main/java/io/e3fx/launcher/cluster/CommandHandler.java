@@ -147,11 +147,14 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
                 reset.orElseThrow(() -> new ClusterException(
                                 "only a cluster of 'e3fx run' can be reset: this one keeps its data"))
                         .run();
-            case ClusterCommand.Add(var name) -> {
+            case ClusterCommand.Add(var name, var isLearner) -> {
                 cluster.runtime().requireNotUpgraded();
-                String member = cluster.changes().add(name);
-                yield member + " is ready at " + cluster.layout().member(member).endpoint();
+                String member = cluster.changes().add(name, isLearner);
+                yield member + " is ready at " + cluster.layout().member(member).endpoint()
+                        + (isLearner ? " as a learner" : "");
             }
+            case ClusterCommand.Promote(var member) ->
+                member + (cluster.changes().promote(member) ? " was promoted to a voter" : " is already a voter");
             case ClusterCommand.Remove(var member) -> {
                 cluster.changes().remove(member);
                 lastFault(member).clear();

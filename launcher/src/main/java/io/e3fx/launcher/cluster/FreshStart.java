@@ -2,17 +2,26 @@ package io.e3fx.launcher.cluster;
 
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterListener;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
+import io.e3fx.snapshot.SnapshotFile;
+import io.e3fx.text.Sizes;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /** Replaces the data of an existing cluster, for {@code up --fresh} and the app's reset. It exists only once its checks have passed. */
 public final class FreshStart {
+
+    /** What a new member writes besides its keys, mostly a preallocated log segment. */
+    private static final long MEMBER_FILES_BYTES = 8L << 20;
 
     private final KnownCluster cluster;
     private final ClusterSpec spec;
@@ -22,24 +31,47 @@ public final class FreshStart {
         this.spec = spec;
     }
 
-    /** Checks the spec's snapshot, if any, against the settings that outlast the data. Changes nothing, so the cluster may be running. */
+    /** Checks the spec against the disk, and the settings that outlast the data. Changes nothing, so the cluster may be running. */
     public static FreshStart check(KnownCluster cluster, ClusterSpec spec)
             throws ClusterException, InterruptedException {
+        Optional<ClusterRecord> stored =
+                cluster.isReadable() ? new ClusterFiles(cluster.folder()).record() : Optional.empty();
+        ClusterSettings settings =
+                stored.map(ClusterRecord::settings).orElse(ClusterSettings.NONE).changedBy(spec);
+        int members = spec.initialRecord(stored).members().size();
         if (spec.snapshot().isPresent()) {
             SavedCluster snapshot = spec.snapshot().get();
-            Optional<ClusterRecord> stored =
-                    cluster.isReadable() ? new ClusterFiles(cluster.folder()).record() : Optional.empty();
-            ClusterSettings settings = stored.map(ClusterRecord::settings)
-                    .orElse(ClusterSettings.NONE)
-                    .changedBy(spec);
-            var _ = snapshot.check(
-                    settings.memory(), spec.initialRecord(stored).members().size());
+            long dataBytes = snapshot.dataBytes();
+            var _ = MemberMemory.requiredFor(dataBytes, settings.memory(), members);
             requireOutside(cluster, snapshot.file());
+            requireDiskSpace(cluster, snapshot, members * (dataBytes + MEMBER_FILES_BYTES));
             if (settings.listen().isPresent()) {
                 settings.listen().get().requirePresent();
             }
+        } else if (spec.seed().isPresent()) {
+            MemberQuota.of(settings).requireFits(spec.seed().get());
         }
         return new FreshStart(cluster, spec);
+    }
+
+    /** The copy of the snapshot must fit beside the old data, and the members' own files in place of it. */
+    private static void requireDiskSpace(KnownCluster cluster, SavedCluster snapshot, long membersBytes)
+            throws ClusterException, InterruptedException {
+        try {
+            long needed =
+                    Files.size(SnapshotFile.locate(snapshot.file())) + Math.max(0, membersBytes - cluster.sizeBytes());
+            File disk = cluster.folder().toFile();
+            // A file system that does not report its size reports no free space either.
+            if (disk.getTotalSpace() > 0 && disk.getUsableSpace() < needed) {
+                throw new ClusterException(ClusterRejection.of(
+                        ClusterRejection.Reason.DISK_SPACE,
+                        Sizes.text(needed),
+                        cluster.folder(),
+                        Sizes.text(disk.getUsableSpace())));
+            }
+        } catch (IOException e) {
+            throw new ClusterException("cannot read " + ClusterException.reason(e), e);
+        }
     }
 
     /** Rejects a backup that would be deleted with the data. */
@@ -60,16 +92,22 @@ public final class FreshStart {
         return hasOnlyV3 && OmittedKeys.mayHaveV2Keys(cluster);
     }
 
-    /** Deletes the data of the stopped cluster, for a caller that then opens it with the spec. */
-    public void deleteData() throws ClusterException, InterruptedException {
-        cluster.wipe(KnownCluster.Extent.DATA);
+    /** Replaces the data of the stopped cluster, and takes ownership of it. */
+    public LocalCluster open(NodeRuntime runtime, ClusterListener listener)
+            throws ClusterException, InterruptedException {
+        if (spec.snapshot().isPresent()) {
+            return LocalCluster.open(ClusterOpening.replacing(cluster.folder(), spec), spec, runtime, listener);
+        }
+        replaceData();
+        return LocalCluster.open(cluster.folder(), spec, runtime, listener);
     }
 
-    /** Deletes the data of the stopped cluster, and stores a copy of the snapshot for its next start. */
+    /** Replaces the data of the stopped cluster with a copy of the snapshot, or with nothing, for its next start. */
     public void replaceData() throws ClusterException, InterruptedException {
-        deleteData();
         if (spec.snapshot().isPresent()) {
-            ClusterOpening.of(cluster.folder(), spec).release();
+            ClusterOpening.replacing(cluster.folder(), spec).release();
+        } else {
+            cluster.wipe(KnownCluster.Extent.DATA);
         }
     }
 }

@@ -403,20 +403,18 @@ public final class KnownCluster {
         if (!Files.isDirectory(folder)) {
             return;
         }
-        Set<Path> preserved = switch (extent) {
-            case DATA -> isReadable() ? files.configuration() : Set.of();
-            case EVERYTHING -> Set.of();
-        };
         try (FileChannel own = OwnerLock.acquire(files)) {
             ClusterOpening.requireStopped(files, name());
-            for (Path child : children()) {
-                if (!preserved.contains(child) && !child.equals(files.lock())) {
+            if (extent == Extent.DATA && isReadable()) {
+                new DataReplacement(files).clear();
+                return;
+            }
+            for (Path child : DataReplacement.children(folder)) {
+                if (!child.equals(files.lock())) {
                     Folders.delete(child);
                 }
             }
-            if (preserved.isEmpty()) {
-                deleteFolder(own);
-            }
+            deleteFolder(own);
         } catch (IOException e) {
             throw new ClusterException("cannot delete " + ClusterException.reason(e), e);
         }
@@ -589,12 +587,6 @@ public final class KnownCluster {
         long end = System.nanoTime() + RELEASE_TIMEOUT.toNanos();
         while (OwnerLink.isOwned(files) && System.nanoTime() < end) {
             Thread.sleep(PAUSE);
-        }
-    }
-
-    private List<Path> children() throws IOException {
-        try (Stream<Path> children = Files.list(folder)) {
-            return children.toList();
         }
     }
 }

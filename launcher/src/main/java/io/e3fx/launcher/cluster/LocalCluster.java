@@ -142,7 +142,12 @@ public final class LocalCluster implements AutoCloseable {
      */
     public static LocalCluster open(Path folder, ClusterSpec spec, NodeRuntime runtime, ClusterListener listener)
             throws ClusterException, InterruptedException {
-        LocalCluster cluster = open(folder, ClusterOpening.of(folder, spec), false, runtime, listener);
+        return open(ClusterOpening.of(folder, spec), spec, runtime, listener);
+    }
+
+    static LocalCluster open(ClusterOpening opening, ClusterSpec spec, NodeRuntime runtime, ClusterListener listener)
+            throws ClusterException {
+        LocalCluster cluster = open(opening.files().folder(), opening, false, runtime, listener);
         cluster.seed = spec.seed();
         return cluster;
     }
@@ -310,9 +315,15 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Counts the members that are running and not paused. */
     public Quorum quorum() {
-        List<NodeProcess> now = processes();
-        return new Quorum(
-                now.size(), (int) now.stream().filter(NodeProcess::isAwake).count());
+        // A process keeps the layout with which it was created, so only the cluster's own has a later promotion.
+        List<MemberLayout> all = layout.members();
+        List<String> awake = processes().stream()
+                .filter(NodeProcess::isAwake)
+                .map(process -> process.member().name())
+                .toList();
+        return Quorum.of(
+                all,
+                all.stream().filter(member -> awake.contains(member.name())).toList());
     }
 
     /**

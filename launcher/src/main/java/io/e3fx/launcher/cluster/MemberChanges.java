@@ -70,7 +70,8 @@ final class MemberChanges {
     }
 
     /** Completes the changes that a crash interrupted, and emits an event for each one that fails. */
-    void finishAll() throws InterruptedException {
+    void finishAll() throws ClusterException, InterruptedException {
+        recordPromotions();
         for (Entry entry : cluster.record().members()) {
             if (entry.unfinished().isPresent()) {
                 try {
@@ -79,6 +80,47 @@ final class MemberChanges {
                     reportIfUnfinished(entry.name(), e);
                 }
             }
+        }
+    }
+
+    /** Takes note of the learners that another client, such as etcdctl, has promoted. */
+    private void recordPromotions() throws ClusterException, InterruptedException {
+        for (MemberLayout member : cluster.layout().members()) {
+            if (member.isLearner()
+                    && MemberAdmin.of(member)
+                            .raft()
+                            .filter(raft -> raft.voterIds().contains(raft.memberId()))
+                            .isPresent()) {
+                cluster.updateEntry(cluster.record().entry(member.name()).promoted());
+            }
+        }
+    }
+
+    /** Makes a running learner a voter, and waits for it to catch up if necessary. Returns false if it is a voter. */
+    boolean promote(String name) throws ClusterException, InterruptedException {
+        changeLock.lockInterruptibly();
+        try {
+            recordPromotions();
+            Entry entry = cluster.record().entry(name);
+            if (entry.origin() != Origin.LEARNER) {
+                return false;
+            }
+            if (entry.unfinished().isPresent()) {
+                throw unfinishedChange(entry);
+            }
+            Optional<String> problem = cluster.member(name).notReadyReason();
+            if (problem.isPresent()) {
+                throw new ClusterException("only a running learner can be promoted: " + problem.get());
+            }
+            MemberList members = memberListViaPeers(name);
+            members.promote(members.id(cluster.layout().member(name))
+                    .orElseThrow(() -> new ClusterException(name + " is no longer a member")));
+            cluster.updateEntry(entry.promoted());
+            return true;
+        } catch (MemberList.NotAcceptedException e) {
+            throw new ClusterException(e.message(), e);
+        } finally {
+            changeLock.unlock();
         }
     }
 
@@ -126,14 +168,14 @@ final class MemberChanges {
      * @throws ClusterException if another member is not ready, the cluster is at its member limit, or the
      *     new member does not become ready; in the last case, start it again or {@link #remove} it
      */
-    String add(Optional<String> wanted) throws ClusterException, InterruptedException {
+    String add(Optional<String> wanted, boolean isLearner) throws ClusterException, InterruptedException {
         changeLock.lockInterruptibly();
         try {
             ClusterRecord record = cluster.record();
             String name = newName(record, wanted);
             requireNoOtherChange(record, name);
             require(MembershipChange.ADD, name);
-            register(name);
+            register(name, isLearner ? Origin.LEARNER : Origin.JOINED);
             try {
                 join(name);
             } catch (MemberList.NotAcceptedException e) {
@@ -150,7 +192,7 @@ final class MemberChanges {
      * Assigns and records the member's ports. Locks the clusters' parent directory while doing so, so that no other
      * cluster gets the same ports.
      */
-    private void register(String name) throws ClusterException, InterruptedException {
+    private void register(String name, Origin origin) throws ClusterException, InterruptedException {
         Path folder = cluster.layout().folder();
         try (ClustersLock _ = ClustersLock.acquire(OtherClusterPorts.clustersFolder(folder))) {
             PortPlan plan = PortPlan.joining(
@@ -160,7 +202,7 @@ final class MemberChanges {
                     PortProbe.of(cluster.record().settings()));
             plan.shifts().forEach(cluster::emit);
             MemberPorts ports = plan.ports().firstEntry().getValue();
-            cluster.putEntry(new Entry(name, ports, Origin.JOINED, Optional.of(new Unfinished.Joining())));
+            cluster.putEntry(new Entry(name, ports, origin, Optional.of(new Unfinished.Joining())));
             cluster.emit(new ClusterEvent.PortsAssigned(name, ports));
         } catch (IOException e) {
             throw new ClusterException("cannot use " + ClusterException.reason(e), e);
@@ -197,6 +239,7 @@ final class MemberChanges {
     void remove(String name) throws ClusterException, InterruptedException {
         changeLock.lockInterruptibly();
         try {
+            recordPromotions();
             Entry entry = cluster.record().entry(name);
             require(MembershipChange.REMOVE, name);
             Optional<String> id = idToRemove(entry);
@@ -218,6 +261,7 @@ final class MemberChanges {
     void wipe(String name) throws ClusterException, InterruptedException {
         changeLock.lockInterruptibly();
         try {
+            recordPromotions();
             Entry entry = cluster.record().entry(name);
             requireNoOtherChange(cluster.record(), name);
             require(MembershipChange.WIPE, name);
@@ -252,7 +296,7 @@ final class MemberChanges {
     /** Adds the member to the cluster if necessary, starts it, and waits until it is ready. */
     private void join(String name) throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
         MemberLayout member = cluster.layout().member(name);
-        if (memberListViaPeers(name).add(member.peerUrl())) {
+        if (memberListViaPeers(name).add(member.peerUrl(), member.isLearner())) {
             cluster.emit(new ClusterEvent.Added(name, member.endpoint()));
         }
         NodeProcess process = cluster.member(name);
@@ -374,7 +418,10 @@ final class MemberChanges {
         new ClusterSetup(cluster.layout().folder()).requireFinished();
         Optional<ClusterRejection> rejection = change.rejection(
                 name,
-                othersOf(name).stream().map(MemberLayout::name).toList(),
+                othersOf(name).stream()
+                        .filter(other -> change.dependsOn(other.isLearner()))
+                        .map(MemberLayout::name)
+                        .toList(),
                 servingPeers(name).stream().map(MemberLayout::name).toList());
         if (rejection.isPresent()) {
             throw new ClusterException(rejection.get());

@@ -3,6 +3,7 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.admin.AdminClient;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -113,7 +114,7 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
      * @throws NotAcceptedException if the cluster rejects the change
      * @throws ClusterException if it is unknown whether the change was applied
      */
-    boolean add(URI peerUrl) throws ClusterException, NotAcceptedException, InterruptedException {
+    boolean add(URI peerUrl, boolean isLearner) throws ClusterException, NotAcceptedException, InterruptedException {
         Attempts attempts = new Attempts("start or remove the new member");
         boolean isNew = false;
         for (int attempt = 0; ; attempt++) {
@@ -123,7 +124,13 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
                     return isNew;
                 }
                 isNew = true;
-                var _ = client.membership().add(List.of(peerUrl));
+                if (isLearner) {
+                    try (AdminClient admin = admin(attempt).client()) {
+                        admin.addLearner(peerUrl);
+                    }
+                } else {
+                    var _ = client.membership().add(List.of(peerUrl));
+                }
                 return true;
             } catch (RejectedException e) {
                 if (e.error().httpStatus() != CONFLICT) {
@@ -161,8 +168,30 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
         }
     }
 
+    /** Makes a learner a voter, once it has caught up. Throws as {@link #remove} does. */
+    void promote(String id) throws ClusterException, NotAcceptedException, InterruptedException {
+        Attempts attempts = new Attempts("repeat the command");
+        for (int attempt = 0; ; attempt++) {
+            try (AdminClient admin = admin(attempt).client()) {
+                admin.promote(id);
+                return;
+            } catch (RejectedException e) {
+                if (e.error().httpStatus() != CONFLICT) {
+                    throw attempts.rejected(e);
+                }
+                attempts.pause(e);
+            } catch (EtcdException | IOException e) {
+                attempts.pause(e);
+            }
+        }
+    }
+
     private V2Client adminClient(int attempt) throws IOException {
-        return MemberAdmin.of(serving.get(attempt % serving.size())).membershipClient();
+        return admin(attempt).membershipClient();
+    }
+
+    private MemberAdmin admin(int attempt) {
+        return MemberAdmin.of(serving.get(attempt % serving.size()));
     }
 
     /**

@@ -148,7 +148,7 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
     private static String initialClusterState(MemberLayout member) {
         return switch (member.origin()) {
             case INITIAL -> "new";
-            case JOINED -> "existing";
+            case JOINED, LEARNER -> "existing";
         };
     }
 

@@ -57,7 +57,8 @@ final class OwnerLock {
     }
 
     /**
-     * Acquires ownership until the returned channel is closed. Creates the directory if necessary.
+     * Acquires ownership until the returned channel is closed. Creates the directory if necessary, and finishes an
+     * interrupted {@link DataReplacement}.
      *
      * @throws ClusterInUseException if the cluster already has an owner
      */
@@ -68,9 +69,17 @@ final class OwnerLock {
         }
         // Lock the parent directory first, so that no other process deletes the cluster's directory before its lock
         // file is locked. A lock on a deleted file would exclude nobody.
+        FileChannel lock;
         try (ClustersLock _ = ClustersLock.acquire(files.clustersFolder())) {
             Files.createDirectories(files.folder());
-            return lockFile(files);
+            lock = lockFile(files);
+        }
+        try {
+            new DataReplacement(files).finish();
+            return lock;
+        } catch (IOException e) {
+            lock.close();
+            throw e;
         }
     }
 

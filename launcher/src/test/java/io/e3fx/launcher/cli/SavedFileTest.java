@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cluster.AwkwardFolder;
+import io.e3fx.launcher.cluster.SaveFiles;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
@@ -55,7 +56,7 @@ class SavedFileTest {
 
     @Test
     void doesNotRestoreOverExistingCluster() throws Exception {
-        Files.write(file, saved(2));
+        SaveFiles.write(file, 1);
         Path data = createCluster();
 
         CommandRun runResult = CommandRun.of(home, "up", "demo", "--from", file.toString());
@@ -69,12 +70,46 @@ class SavedFileTest {
         runResult.assertStatus(1);
 
         Path inside = data.resolveSibling("saved");
-        Files.write(inside, saved(2));
+        SaveFiles.write(inside, 1);
         runResult = CommandRun.of(home, "up", "demo", "--fresh", "--yes", "--from", inside.toString());
         assertThat(runResult.err())
                 .isEqualTo("e3fx: " + inside + " is inside this cluster's directory: move it elsewhere first\n");
         assertThat(data).exists();
         assertThat(inside).exists();
+    }
+
+    @Test
+    void keepsTheDataIfASaveFileExceedsTheMemory() throws Exception {
+        SaveFiles.write(file, 30);
+        Path data = createCluster();
+
+        CommandRun runResult = CommandRun.of(
+                home, "up", "demo", "-d", "--fresh", "--yes", "--memory", "128m", "--from", file.toString());
+
+        runResult.assertStatus(1);
+        assertThat(runResult.err()).contains("too much for --memory 128m");
+        assertThat(data).exists();
+    }
+
+    @Test
+    void keepsTheDataIfASeedExceedsTheQuota() throws Exception {
+        Path seed = Files.writeString(home.resolve("seed.json"), "{\"big\":\"" + "x".repeat(20_000) + "\"}");
+        Path data = createCluster();
+
+        CommandRun runResult = CommandRun.of(
+                home,
+                "up",
+                "demo",
+                "-d",
+                "--fresh",
+                "--yes",
+                "--member-flag=--quota-backend-bytes=10000",
+                "--seed",
+                seed.toString());
+
+        runResult.assertStatus(1);
+        assertThat(runResult.err()).contains("the seed needs 19 KiB");
+        assertThat(data).exists();
     }
 
     @Test

@@ -61,7 +61,7 @@ class DetachedClusterTest {
                 new ClusterCommand.Isolate("etcd1", FAULT_DURATION),
                 new ClusterCommand.Slow("etcd1", FAULT_DURATION, FAULT_DURATION),
                 new ClusterCommand.Heal(Optional.empty()),
-                new ClusterCommand.Add(Optional.empty()),
+                new ClusterCommand.Add(Optional.empty(), false),
                 new ClusterCommand.Remove("etcd1"),
                 new ClusterCommand.Wipe("etcd1"))) {
             assertThatThrownBy(() -> cluster.execute(command, runtime))

@@ -104,7 +104,7 @@ class MemberChangesIT {
                         .anyMatch(event -> event instanceof ClusterEvent.ChangeUnfinished(var who, var problem)
                                 && who.equals("etcd4")
                                 && problem.endsWith("try 'start etcd4', or abandon the change with 'remove etcd4'")));
-        assertThatThrownBy(() -> cluster.changes().add(Optional.empty()))
+        assertThatThrownBy(() -> cluster.changes().add(Optional.empty(), false))
                 .isInstanceOf(ClusterException.class)
                 .hasMessage("a membership change for etcd4 is incomplete: run 'start etcd4' or 'remove etcd4' first");
 

@@ -32,7 +32,8 @@ class MemberListTest {
         Class<?> expected = isUnknown ? ClusterException.class : MemberList.NotAcceptedException.class;
         try (FakeMember adding = failing(first, later);
                 FakeMember removing = failing(first, later)) {
-            assertThatThrownBy(() -> list(adding, deadlineSeconds).add(PEER)).isInstanceOf(expected);
+            assertThatThrownBy(() -> list(adding, deadlineSeconds).add(PEER, false))
+                    .isInstanceOf(expected);
             assertThatThrownBy(() -> list(removing, deadlineSeconds).remove("ff"))
                     .isInstanceOf(expected);
         }

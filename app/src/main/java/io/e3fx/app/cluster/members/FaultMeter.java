@@ -36,6 +36,7 @@ public interface FaultMeter {
                     ClusterCommand.Resume _,
                     ClusterCommand.Heal _,
                     ClusterCommand.Add _,
+                    ClusterCommand.Promote _,
                     ClusterCommand.Reset _,
                     ClusterCommand.Down _ -> false;
         };

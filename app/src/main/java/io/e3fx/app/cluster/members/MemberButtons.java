@@ -56,8 +56,7 @@ final class MemberButtons extends HBox {
 
     void show(MembersViewModel.Card card, boolean hasFault, boolean isLocalCluster) {
         List.of(start, stop, kill).forEach(button -> Nodes.show(button, isLocalCluster));
-        List<MemberCommand> possible =
-                MemberCommand.possible(card.process(), card.member().observedState(), hasFault);
+        List<MemberCommand> possible = MemberCommand.possible(card, hasFault);
         menu.show(possible, card::rejection);
         // Disable unavailable buttons instead of hiding them. Hiding one would shift the rest, and a second click could
         // land on a different button.

@@ -3,6 +3,7 @@ package io.e3fx.app.cluster.members;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.health.KnownCause;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,12 +21,24 @@ enum MemberCommand {
     CLIENT_FAULT,
     HEAL,
     LOG,
+    PROMOTE,
     WIPE,
     REMOVE;
 
     private static final List<MemberCommand> IN_ANY_STATE = List.of(LOG, WIPE, REMOVE);
 
-    /** Returns the commands that apply in the given state, in menu order; none for a remote member. */
+    /** Returns the commands that apply to the member, in menu order. A learner cannot lead, but can be promoted. */
+    static List<MemberCommand> possible(MembersViewModel.Card card, boolean hasFault) {
+        List<MemberCommand> commands =
+                new ArrayList<>(possible(card.process(), card.member().observedState(), hasFault));
+        if (card.member().isLearner() && card.isProcess(ProcessState.Running.class)) {
+            commands.remove(LEAD);
+            commands.add(commands.indexOf(WIPE), PROMOTE);
+        }
+        return commands;
+    }
+
+    /** Returns a voter's commands in the given state, in menu order; none for a remote member. */
     static List<MemberCommand> possible(
             Optional<ProcessState> process, ObservedMember.ObservedState observedState, boolean hasFault) {
         if (process.isEmpty()) {

@@ -2,12 +2,16 @@ package io.e3fx.app.cluster.members;
 
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Impact;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.client.members.ObservedMember;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.Label;
 
 /**
  * Runs member commands, asking for confirmation before deleting data or changing membership. Confined to the FX thread.
@@ -47,13 +51,21 @@ final class MemberCommandRunner {
             case CLIENT_FAULT -> new ClientFaultDialog(page, this::send).show(Optional.of(member));
             case HEAL -> send(new ClusterCommand.Heal(Optional.of(member)));
             case LOG -> showLog.accept(member);
+            case PROMOTE ->
+                page.form(Icon.CHEVRON_UP, "membership.PROMOTE", member)
+                        .paragraph(afterNewVoter())
+                        .focusingCancel()
+                        .writing(page.gate(), Impact.BULK)
+                        .confirm(() -> send(new ClusterCommand.Promote(member)));
             case WIPE ->
                 page.form(Icon.REFRESH, "wipeMember", member)
                         .destructive()
                         .writing(page.gate(), Impact.BULK)
                         .confirm(() -> send(new ClusterCommand.Wipe(member)));
             case REMOVE -> {
-                int left = size() - 1;
+                int left = (int) voters().stream()
+                        .filter(voter -> !voter.name().equals(member))
+                        .count();
                 page.form(Icon.DELETE, "removeMember", member, left, majority(left))
                         .destructive()
                         .writing(page.gate(), Impact.BULK)
@@ -64,10 +76,22 @@ final class MemberCommandRunner {
 
     /** Adds a member, after a confirmation. */
     void add() {
-        int next = size() + 1;
-        page.form(Icon.ADD, "addMember", next, majority(next))
+        CheckBox learner = page.controls("membership").checkBox("learner", false);
+        Label effect = Nodes.paragraph("", "dialog-sentence");
+        String asVoter = afterNewVoter();
+        effect.textProperty()
+                .bind(learner.selectedProperty()
+                        .map(isLearner -> isLearner ? page.text("addMember.learner") : asVoter));
+        page.form(Icon.ADD, "addMember")
+                .add(learner)
+                .add(effect)
                 .writing(page.gate(), Impact.BULK)
-                .confirm(() -> send(new ClusterCommand.Add(Optional.empty())));
+                .confirm(() -> send(new ClusterCommand.Add(Optional.empty(), learner.isSelected())));
+    }
+
+    private String afterNewVoter() {
+        int next = voters().size() + 1;
+        return page.text("addMember.voter", next, majority(next));
     }
 
     void stopAll() {
@@ -80,8 +104,8 @@ final class MemberCommandRunner {
         model.refresh();
     }
 
-    private int size() {
-        return model.clusterProperty().get().members().size();
+    private List<ObservedMember> voters() {
+        return model.clusterProperty().get().voters();
     }
 
     private static int majority(int members) {

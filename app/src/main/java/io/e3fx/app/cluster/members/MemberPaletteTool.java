@@ -42,7 +42,7 @@ public final class MemberPaletteTool implements Tool {
         String name = card.member().name();
         boolean hasFault = members.faultsProperty().get().stream()
                 .anyMatch(fault -> fault.member().equals(name));
-        return MemberCommand.possible(card.process(), card.member().observedState(), hasFault).stream()
+        return MemberCommand.possible(card, hasFault).stream()
                 .filter(command -> card.rejection(command).isEmpty())
                 .map(command -> new PaletteAction(
                         page.text("palette.member"),

@@ -128,6 +128,11 @@ public final class MembersViewModel {
         return cards.get().stream().anyMatch(card -> card.process().isPresent());
     }
 
+    /** Whether e3fx does not run the member: its cluster is remote, or another client has added it to a local one. */
+    boolean isUnmanaged(ObservedMember member) {
+        return actions.process(member.name()).isEmpty() && (!actions.isLocal() || (isLocal() && !actions.isStopped()));
+    }
+
     /** Returns why each impaired local member is impaired. The map is keyed and sorted by member name. */
     public Map<String, KnownCause> knownCauses() {
         Map<String, KnownCause> causes = new TreeMap<>();
@@ -203,6 +208,7 @@ public final class MembersViewModel {
     Optional<ClusterRejection> rejection(MembershipChange change, String name) {
         List<ObservedMember> members = cluster.get().members();
         List<String> others = members.stream()
+                .filter(member -> change.dependsOn(member.isLearner()))
                 .map(ObservedMember::name)
                 .filter(other -> !other.equals(name) && actions.process(other).isPresent())
                 .toList();

@@ -27,7 +27,7 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 
-/** Offers membership changes for a cluster whose processes e3fx does not manage. Confined to the FX thread. */
+/** Offers membership changes for the members whose processes e3fx does not manage. Confined to the FX thread. */
 public final class MembershipActions {
     enum Action {
         ADD(Icon.ADD),
@@ -83,8 +83,10 @@ public final class MembershipActions {
         denial = page.availability()
                 .denial(Need.MAINTAIN)
                 .map(reason -> page.session().membership().isPresent() ? reason : Optional.of(ui.text("v2")));
-        commands.offer(() -> isRemote.getValue() && denial.getValue().isEmpty()
-                ? Stream.concat(Stream.of(offer(Action.ADD, Optional.empty())), offers(_ -> true))
+        commands.offer(() -> denial.getValue().isEmpty()
+                ? Stream.concat(
+                                isRemote.getValue() ? Stream.of(offer(Action.ADD, Optional.empty())) : Stream.empty(),
+                                offers(_ -> true))
                         .toList()
                 : List.of());
     }
@@ -97,7 +99,14 @@ public final class MembershipActions {
                         .map(offer -> Nodes.menuItem(offer.title(), offer.run()))
                         .toList()));
         menu.disableProperty().bind(denial.map(Optional::isPresent));
-        return Nodes.shownWhen(menu, isRemote);
+        return Nodes.shownWhen(
+                menu,
+                model.cardsProperty()
+                        .map(cards -> cards.stream()
+                                .anyMatch(card -> model.isUnmanaged(card.member())
+                                        && (isRemote.getValue()
+                                                || names.get()
+                                                        .contains(card.member().name())))));
     }
 
     Node addButton() {
@@ -107,9 +116,9 @@ public final class MembershipActions {
         return Nodes.shownWhen(add, isRemote);
     }
 
-    /** Creates the section of a member's menu with the changes that apply to it; empty for a local cluster. */
+    /** Creates the section of a member's menu with the changes that apply to it; empty if e3fx runs the member. */
     List<MenuItem> items(ObservedMember member) {
-        if (!isRemote.getValue()) {
+        if (!model.isUnmanaged(member)) {
             return List.of();
         }
         List<MenuItem> items = new ArrayList<>(List.of(new SeparatorMenuItem()));
@@ -126,6 +135,7 @@ public final class MembershipActions {
 
     private Stream<PaletteAction> offers(Predicate<ObservedMember> filter) {
         return model.clusterProperty().get().members().stream()
+                .filter(model::isUnmanaged)
                 .filter(filter)
                 .flatMap(member -> Stream.of(Action.values())
                         .filter(action -> action.appliesTo(member))

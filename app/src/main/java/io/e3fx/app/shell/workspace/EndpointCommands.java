@@ -2,7 +2,6 @@ package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.local.LocalMembers;
 import io.e3fx.app.local.LocalViewModel;
-import io.e3fx.app.local.SettingsDialogs;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
@@ -28,7 +27,9 @@ final class EndpointCommands {
                         () -> allowsExamples.set(!isGuarded(page)),
                         page.availability().denied(Need.MAINTAIN),
                         page.safeguard().markedProperty());
-        commands.on(AppCommand.TERMINAL, () -> TerminalDialog.show(page.host().window(), cluster, texts))
+        commands.on(
+                        AppCommand.TERMINAL,
+                        () -> TerminalDialog.show(page.host().window(), cluster, target(page, cluster), texts))
                 .enableWhen(AppCommand.TERMINAL, allowsExamples);
         if (!(cluster.memberActions() instanceof LocalMembers members)) {
             commands.on(
@@ -44,13 +45,13 @@ final class EndpointCommands {
                 // The port of a stopped cluster may belong to another server.
                 .enableWhen(
                         AppCommand.TERMINAL,
-                        local.observe(model -> model.state().runningEndpoint().isPresent()))
-                .on(
-                        AppCommand.SHARED_ADDRESS,
-                        new SettingsDialogs(local, page.host(), page.context().background(), texts)::showAddress)
-                .enableWhen(
-                        AppCommand.SHARED_ADDRESS,
-                        local.observe(model -> model.state().status().isPresent()));
+                        local.observe(model -> model.state().runningEndpoint().isPresent()));
+    }
+
+    private static TerminalDialog.Target target(Page page, ClusterViewModel cluster) {
+        return cluster.memberActions() instanceof LocalMembers members
+                ? new TerminalDialog.Target(members.cluster().name(), true)
+                : new TerminalDialog.Target(page.host().title(cluster), false);
     }
 
     /** Whether to withhold the examples. They write a key, and a terminal has none of the connection's safeguards. */

@@ -70,7 +70,6 @@ public final class Workspace extends BorderPane implements AutoCloseable {
             AppCommand.PRODUCTION,
             AppCommand.COPY_ENDPOINTS,
             AppCommand.TERMINAL,
-            AppCommand.SHARED_ADDRESS,
             AppCommand.FOCUS_BANNER,
             AppCommand.FOCUS_MEMBERS);
 

@@ -13,6 +13,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.json.JsonObject;
 import io.e3fx.json.JsonStyle;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,6 +84,26 @@ public final class AdminClient implements AutoCloseable {
     /** Commits a log entry that changes no key or revision, and returns when this member has applied it. */
     public void barrier() throws EtcdException, InterruptedException {
         var _ = failover.execute(Request.of(Request.Method.POST, PATH + "barrier"), Response::text);
+    }
+
+    /**
+     * Adds a learner. Requires the admin token.
+     *
+     * @throws RejectedException with HTTP status 409 if the member exists, or the cluster is not healthy enough yet
+     */
+    public void addLearner(URI peerUrl) throws EtcdException, InterruptedException {
+        Request request = Request.of(Request.Method.POST, PATH + "learners").query("peerURL", peerUrl.toString());
+        var _ = failover.execute(request, Response::text);
+    }
+
+    /**
+     * Makes a learner a voter. Requires the admin token. Idempotent.
+     *
+     * @throws RejectedException with HTTP status 409 if it has not caught up yet
+     */
+    public void promote(String memberId) throws EtcdException, InterruptedException {
+        Request request = Request.of(Request.Method.POST, PATH + "promote").query("member", memberId);
+        var _ = failover.execute(request, Response::text);
     }
 
     /** The member's own view of the consensus. Needs no quorum. */

@@ -81,6 +81,10 @@ public final class UpCommand implements Callable<Integer> {
     private static final Duration ATTACHED_INTERVAL = Duration.ofSeconds(1);
     private static final Duration STORAGE_INTERVAL = Duration.ofSeconds(5);
 
+    private static final String WATCHERS_MUST_RESTART =
+            "the revision goes back to the snapshot's: restart programs that"
+                    + " watch this cluster, or they miss later writes without an error";
+
     private final CommandContext context;
 
     @Mixin
@@ -135,7 +139,7 @@ public final class UpCommand implements Callable<Integer> {
 
     @Option(
             names = "--fresh",
-            description = "Delete the data first; prompts for confirmation, and fails if the cluster is running.")
+            description = "Replace the data; prompts for confirmation, and fails if the cluster is running.")
     private boolean fresh;
 
     @Option(
@@ -179,20 +183,25 @@ public final class UpCommand implements Callable<Integer> {
                     context.warn("the cluster has moved: run '" + ClusterName.commandLine("env", known.name())
                             + "' again in open shells, or their programs reach whatever takes the old ports");
                 }
+                Optional<FreshStart> replacement = Optional.empty();
                 if (fresh && known.exists()) {
-                    FreshStart checked = FreshStart.check(known, requestedSpec);
+                    replacement = Optional.of(FreshStart.check(known, requestedSpec));
                     yes.confirmWipe(context, known);
-                    checked.deleteData();
                 }
-                running = runningSettings(known, requestedSpec);
+                running = fresh ? Optional.empty() : runningSettings(known, requestedSpec);
                 // Opening unpacks and copies a backup, which Ctrl+C must not leave behind.
                 try (Interruption _ = from.isPresent() ? new Interruption() : null) {
-                    opened = LocalCluster.open(known.folder(), requestedSpec, NodeRuntime.find(), report);
+                    opened = replacement.isPresent()
+                            ? replacement.get().open(NodeRuntime.find(), report)
+                            : LocalCluster.open(known.folder(), requestedSpec, NodeRuntime.find(), report);
                 } catch (ClusterInUseException e) {
-                    if (!new AppCluster(known).isOwned()) {
+                    if (replacement.isPresent() || !new AppCluster(known).isOwned()) {
                         throw e;
                     }
                     return attach(known, requestedSpec, report, shutdown);
+                }
+                if (replacement.isPresent() && from.isPresent()) {
+                    context.warn(WATCHERS_MUST_RESTART);
                 }
             }
             shutdown.closeOnExit(opened);

@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code e3fx add|remove|wipe}: changes the members of a running cluster. */
+/** {@code e3fx add|promote|remove|wipe}: changes the members of a running cluster. */
 public final class MembershipCommands {
 
     private MembershipCommands() {}
@@ -58,7 +58,7 @@ public final class MembershipCommands {
                 "Add a member to a running cluster and wait until it is ready.",
                 "As in etcd, all other members must be healthy and connected for at least 5 s."
             },
-            footer = {"", "Examples:", "  e3fx add", "  e3fx add -c demo --name spare"})
+            footer = {"", "Examples:", "  e3fx add", "  e3fx add -c demo --name spare", "  e3fx add --learner"})
     public static final class Add extends MemberCommand {
 
         @Option(
@@ -66,6 +66,9 @@ public final class MembershipCommands {
                 paramLabel = "NAME",
                 description = "Member name (default: the first unused of etcd1, etcd2, …).")
         private Optional<String> name = Optional.empty();
+
+        @Option(names = "--learner", description = "Add a learner, which does not vote until 'promote'.")
+        private boolean isLearner;
 
         public Add(CommandContext context) {
             super(context);
@@ -80,7 +83,27 @@ public final class MembershipCommands {
                         ExitCode.USAGE,
                         "invalid member name '" + name.get() + "': use letters, digits, dots, underscores and hyphens");
             }
-            send(known, new ClusterCommand.Add(name));
+            send(known, new ClusterCommand.Add(name, isLearner));
+        }
+    }
+
+    @Command(
+            name = "promote",
+            description = {"Make a learner a voter.", "Waits until it has caught up with the leader."},
+            footer = {"", "Examples:", "  e3fx promote etcd4", "  e3fx promote -c demo spare"})
+    public static final class Promote extends MemberCommand {
+
+        @Parameters(paramLabel = "MEMBER", description = "The learner's name.")
+        private String member = "";
+
+        public Promote(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        void run(KnownCluster known, ClusterStatus status)
+                throws CommandFailure, ClusterException, InterruptedException {
+            send(known, new ClusterCommand.Promote(requireUp(known, status, member, MemberRoles.Need.CONNECTED)));
         }
     }
 

@@ -36,10 +36,14 @@ final class ClusterRecordCodec {
     private static final int LISTEN_FORMAT = 3;
 
     /** The format version that is written if the cluster has moved to other ports. */
-    private static final int FORMAT = 4;
+    private static final int MOVED_FORMAT = 4;
+
+    /** The format version that is written while the cluster has a learner. */
+    private static final int FORMAT = 5;
 
     private static final String INITIAL_ORIGIN = "founder";
     private static final String JOINED_ORIGIN = "joined";
+    private static final String LEARNER_ORIGIN = "learner";
 
     private ClusterRecordCodec() {}
 
@@ -47,7 +51,7 @@ final class ClusterRecordCodec {
         Security security = cluster.settings().security();
         List<String> flags = cluster.settings().memberFlags();
         JsonObject json = JsonObject.EMPTY
-                .with("format", format(cluster.settings()))
+                .with("format", format(cluster))
                 .with("basePort", cluster.basePort())
                 .with("token", cluster.settings().token())
                 .with("hostWhitelist", cluster.settings().hostWhitelist())
@@ -70,9 +74,13 @@ final class ClusterRecordCodec {
     }
 
     /** Returns the oldest format that can hold the settings, so that older releases can still start the cluster. */
-    private static int format(ClusterSettings settings) {
-        if (settings.hasMoved()) {
+    private static int format(ClusterRecord cluster) {
+        if (cluster.members().stream().anyMatch(member -> member.origin() == Origin.LEARNER)) {
             return FORMAT;
+        }
+        ClusterSettings settings = cluster.settings();
+        if (settings.hasMoved()) {
+            return MOVED_FORMAT;
         }
         if (settings.listen().isPresent() || settings.security().transport() == Transport.SERVER_TLS) {
             return LISTEN_FORMAT;
@@ -91,7 +99,13 @@ final class ClusterRecordCodec {
                 .with("clientPort", member.ports().clientPort())
                 .with("ownClientPort", isPortImplied ? JsonObject.NULL : member.preferredClientPort())
                 .with("peerPort", member.ports().peerPort())
-                .with("origin", member.origin() == Origin.INITIAL ? INITIAL_ORIGIN : JOINED_ORIGIN)
+                .with(
+                        "origin",
+                        switch (member.origin()) {
+                            case INITIAL -> INITIAL_ORIGIN;
+                            case JOINED -> JOINED_ORIGIN;
+                            case LEARNER -> LEARNER_ORIGIN;
+                        })
                 .withoutNulls();
         return switch (member.unfinished().orElse(null)) {
             case null -> json;
@@ -160,6 +174,7 @@ final class ClusterRecordCodec {
                 switch (json.get("origin", String.class).orElse(INITIAL_ORIGIN).toLowerCase(Locale.ROOT)) {
                     case INITIAL_ORIGIN -> Origin.INITIAL;
                     case JOINED_ORIGIN -> Origin.JOINED;
+                    case LEARNER_ORIGIN -> Origin.LEARNER;
                     case String other -> throw new IllegalArgumentException("unknown member origin '" + other + "'");
                 };
         return new ClusterRecord.Entry(

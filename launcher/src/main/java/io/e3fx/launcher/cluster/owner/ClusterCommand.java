@@ -83,7 +83,10 @@ public sealed interface ClusterCommand {
     record Reset() implements ClusterCommand {}
 
     /** Adds a member with the given or the next unused name, and waits until it is ready. */
-    record Add(Optional<String> name) implements ClusterCommand {}
+    record Add(Optional<String> name, boolean isLearner) implements ClusterCommand {}
+
+    /** Makes a learner a voter. */
+    record Promote(String member) implements ClusterCommand {}
 
     /** Removes a member and deletes its data. */
     record Remove(String member) implements ClusterCommand {}

@@ -56,8 +56,11 @@ public final class CommandCodec {
             case ClusterCommand.Heal(var member) ->
                 words("heal", Map.of()).withMembers(member.stream().toList());
             case ClusterCommand.Reset() -> words("reset", Map.of());
-            case ClusterCommand.Add(var name) ->
-                words("add", name.map(word -> Map.of("name", word)).orElse(Map.of()));
+            case ClusterCommand.Add(var name, var isLearner) ->
+                words(
+                        isLearner ? "add-learner" : "add",
+                        name.map(word -> Map.of("name", word)).orElse(Map.of()));
+            case ClusterCommand.Promote(var member) -> words("promote", member, Map.of());
             case ClusterCommand.Remove(var member) -> words("remove", member, Map.of());
             case ClusterCommand.Wipe(var member) -> words("wipe", member, Map.of());
             case ClusterCommand.Down() -> words("down", Map.of());
@@ -109,7 +112,9 @@ public final class CommandCodec {
             case "fault" -> fault();
             case "heal" -> new ClusterCommand.Heal(optionalMember());
             case "reset" -> withoutMember(new ClusterCommand.Reset());
-            case "add" -> withoutMember(new ClusterCommand.Add(option("name")));
+            case "add" -> withoutMember(new ClusterCommand.Add(option("name"), false));
+            case "add-learner" -> withoutMember(new ClusterCommand.Add(option("name"), true));
+            case "promote" -> new ClusterCommand.Promote(member());
             case "remove" -> new ClusterCommand.Remove(member());
             case "wipe" -> new ClusterCommand.Wipe(member());
             case "down" -> withoutMember(new ClusterCommand.Down());

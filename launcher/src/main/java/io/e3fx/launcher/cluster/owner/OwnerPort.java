@@ -244,6 +244,7 @@ public final class OwnerPort implements AutoCloseable {
                     ClusterCommand.Reset _ -> true;
             case ClusterCommand.StartAfter _,
                     ClusterCommand.Add _,
+                    ClusterCommand.Promote _,
                     ClusterCommand.Remove _,
                     ClusterCommand.Wipe _,
                     ClusterCommand.Down _ -> false;

@@ -79,7 +79,7 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
         return members.stream()
                 .filter(member -> switch (target.origin()) {
                     case INITIAL -> member.origin() == MemberLayout.Origin.INITIAL;
-                    case JOINED -> true;
+                    case JOINED, LEARNER -> true;
                 })
                 .map(member -> member.name() + "="
                         + (target.origin() == MemberLayout.Origin.INITIAL ? initialPeerUrl(member) : member.peerUrl()))
@@ -92,7 +92,7 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
             case INITIAL ->
                 member.url(settings.initialPeerPorts()
                         .getOrDefault(member.name(), member.ports().peerPort()));
-            case JOINED -> member.peerUrl();
+            case JOINED, LEARNER -> member.peerUrl();
         };
     }
 }

@@ -57,7 +57,14 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
 
         /** Returns an entry with the same name and ports, marked as a new member that has yet to join. */
         public Entry joining() {
-            return new Entry(name, ports, preferredClientPort, Origin.JOINED, Optional.of(new Unfinished.Joining()));
+            Origin next = origin == Origin.LEARNER ? Origin.LEARNER : Origin.JOINED;
+            return new Entry(name, ports, preferredClientPort, next, Optional.of(new Unfinished.Joining()));
+        }
+
+        public Entry promoted() {
+            return origin == Origin.LEARNER
+                    ? new Entry(name, ports, preferredClientPort, Origin.JOINED, unfinished)
+                    : this;
         }
 
         /** Returns a copy that stays at its client port, even if that was only a substitute. */

@@ -30,6 +30,9 @@ public record ClusterRejection(Reason reason, List<String> values) {
                         + " 'e3fx down %2$s', or move this one to free ports with %3$s"),
         PORT_TAKEN("port %s is in use or belongs to another cluster: the ports from %s are free"),
         BACKUP_INSIDE("%s is inside this cluster's directory: move it elsewhere first"),
+        DISK_SPACE("the reset needs %s of free space in %s, but only %s is free: free disk space and try again; nothing"
+                + " was deleted"),
+        QUOTA_TOO_LOW("a quota of %s is too low for the %s of keys and history: the members would compact the history"),
         LISTEN_ADDRESS("cannot listen on %s: %s; select another with --listen ADDRESS, or only loopback with --listen"
                 + " 127.0.0.1"),
         LISTEN_FLAG("--%s cannot be a member flag: each member needs its own value; to let containers and other"

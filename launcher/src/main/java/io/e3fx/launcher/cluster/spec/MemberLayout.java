@@ -17,12 +17,18 @@ public record MemberLayout(
     /** Whether a member bootstrapped the cluster or joined later, which determines the flags of its first start. */
     public enum Origin {
         INITIAL,
-        JOINED
+        JOINED,
+        /** Joined as a learner, and is not known to have been promoted. */
+        LEARNER
     }
 
     /** Creates a member without TLS or auth. */
     public MemberLayout(String name, MemberPorts ports, Origin origin, Path dataDirectory, Path logFile) {
         this(name, ports, origin, dataDirectory, logFile, new LocalAccess(logFile.resolveSibling(""), Security.NONE));
+    }
+
+    public boolean isLearner() {
+        return origin == Origin.LEARNER;
     }
 
     public Endpoint endpoint() {

@@ -1,5 +1,7 @@
 package io.e3fx.launcher.cluster.spec;
 
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -72,6 +74,24 @@ public record MemberMemory(long mebibytes) {
                     + "open the file in the app, which reads values from disk");
         }
         return wanted <= Math.min(2 * GIB, machine / 4) ? Optional.empty() : Optional.of(new MemberMemory(wanted));
+    }
+
+    /** Like {@link #requiredFor(long, Optional, int, long)}, on this machine. */
+    public static Optional<MemberMemory> requiredFor(long dataBytes, Optional<MemberMemory> requested, int members)
+            throws ClusterException {
+        return requiredFor(dataBytes, requested, members, machineBytes());
+    }
+
+    private static long machineBytes() {
+        return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize();
+    }
+
+    /** Returns the v3 quota of a member with this heap, or with the default one. */
+    public static long quotaBytes(Optional<MemberMemory> memory) {
+        long heap =
+                memory.map(size -> size.mebibytes << 20).orElseGet(() -> Math.min((2 * GIB) << 20, machineBytes() / 4));
+        long small = Math.min(heap, 384L << 20);
+        return (small / 4 + (heap - small) / 5 * 2) / 4 * 3;
     }
 
     /**

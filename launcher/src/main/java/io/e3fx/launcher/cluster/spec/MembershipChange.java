@@ -16,10 +16,15 @@ public enum MembershipChange {
      */
     private static final int MAX_MEMBERS = 9;
 
+    /** Whether another member counts for this change. A learner can neither form a quorum nor be the last member. */
+    public boolean dependsOn(boolean isLearner) {
+        return this == ADD || !isLearner;
+    }
+
     /**
      * Returns why this change cannot be made; empty if it can.
      *
-     * @param others the names of all members except {@code member}
+     * @param others the names of the other members that this change {@linkplain #dependsOn depends on}
      * @param ready the names of the members that serve requests
      */
     public Optional<ClusterRejection> rejection(String member, List<String> others, List<String> ready) {

@@ -1,16 +1,30 @@
 package io.e3fx.launcher.cluster.spec;
 
-/** The size of a cluster, and the number of its members that are running and not paused. Immutable. */
-public record Quorum(int members, int running) {
+import java.util.List;
 
-    /** Returns whether a majority of the members is running. */
-    public boolean hasMajority() {
-        return running > members / 2;
+/**
+ * The size of a cluster, and the number of its members that are running and not paused. Immutable.
+ *
+ * @param hasMajority whether a majority of the voters is running
+ */
+public record Quorum(int members, int running, boolean hasMajority) {
+
+    /** Describes a cluster without learners. */
+    public Quorum(int members, int running) {
+        this(members, running, running > members / 2);
+    }
+
+    public static Quorum of(List<MemberLayout> members, List<MemberLayout> running) {
+        return new Quorum(members.size(), running.size(), countVoters(running) > countVoters(members) / 2);
+    }
+
+    private static long countVoters(List<MemberLayout> members) {
+        return members.stream().filter(member -> !member.isLearner()).count();
     }
 
     /** Describes the quorum for the user, in one line. */
     public String message() {
         String count = running + " of " + members + (members == 1 ? " member running" : " members running");
-        return hasMajority() ? count : count + "; without a quorum, reads and writes fail";
+        return hasMajority ? count : count + "; without a quorum, reads and writes fail";
     }
 }

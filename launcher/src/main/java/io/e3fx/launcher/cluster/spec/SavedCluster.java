@@ -2,14 +2,14 @@ package io.e3fx.launcher.cluster.spec;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Digests;
 import io.e3fx.snapshot.SnapshotException;
 import io.e3fx.snapshot.SnapshotFile;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -19,7 +19,7 @@ import java.util.Optional;
 /**
  * A file from which a new cluster can be bootstrapped: an etcd snapshot or database, or the output of {@code e3fx
  * save}. A file from {@code e3fx save} starts with a magic string and a format version and ends with a SHA-256 hash;
- * only members parse the content in between. Immutable.
+ * {@link SaveFileSize} reads what the launcher needs of the content. Immutable.
  *
  * @param file the file, a folder that contains an etcd snapshot, or an etcd data directory
  */
@@ -45,6 +45,11 @@ public record SavedCluster(Path file) {
      */
     public Optional<MemberMemory> check(Optional<MemberMemory> requested, int members)
             throws ClusterException, InterruptedException {
+        return MemberMemory.requiredFor(dataBytes(), requested, members);
+    }
+
+    /** Validates the whole file, and returns the v3 quota that its keys and history need. */
+    public long dataBytes() throws ClusterException, InterruptedException {
         if (!Files.exists(file)) {
             throw new ClusterException("no such file: " + file);
         }
@@ -60,12 +65,22 @@ public record SavedCluster(Path file) {
                 throw new ClusterException(file + ": " + e.getMessage(), e);
             }
             checkSaveFile();
-            return requested;
+            return saveFileSize().quotaBytes();
         } catch (IOException e) {
             throw new ClusterException("cannot read " + ClusterException.reason(e), e);
         }
-        var machine = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-        return MemberMemory.requiredFor(bytes[0], requested, members, machine.getTotalMemorySize());
+        return bytes[0];
+    }
+
+    private SaveFileSize saveFileSize() throws ClusterException {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file), CHUNK_BYTES)) {
+            in.skipNBytes(MAGIC.length);
+            return SaveFileSize.read(in);
+        } catch (EOFException e) {
+            throw new ClusterException(file + " is corrupt", e);
+        } catch (IOException e) {
+            throw new ClusterException("cannot read " + ClusterException.reason(e), e);
+        }
     }
 
     /** Whether the file has the format of {@code e3fx save}, the only one with v2 keys. */

@@ -138,7 +138,7 @@ class ClusterFilesTest {
 
     @Test
     void rejectsFileFromNewerVersion() throws Exception {
-        String newer = "{\"format\":5,\"members\":[{\"name\":\"a\",\"clientPort\":1,\"peerPort\":2}]}";
+        String newer = "{\"format\":6,\"members\":[{\"name\":\"a\",\"clientPort\":1,\"peerPort\":2}]}";
         Files.writeString(folder.resolve("cluster.json"), newer);
         Files.writeString(folder.resolve("cluster.json.copy"), newer);
 

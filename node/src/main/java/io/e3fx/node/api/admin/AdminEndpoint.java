@@ -47,16 +47,19 @@ public final class AdminEndpoint implements Api {
     private final AdminFaults faults;
     private final AdminGuard guard;
     private final RootSetup root;
+    private final AdminLearners learners;
 
     /**
      * Creates the admin endpoint of {@code member}.
      *
      * @param faults empty if fault injection is disabled
      */
-    public AdminEndpoint(ServedMember member, Optional<FaultInjection> faults, AdminGuard guard) {
+    public AdminEndpoint(
+            ServedMember member, Optional<FaultInjection> faults, AdminGuard guard, AdminLearners learners) {
         this.member = member;
         this.faults = new AdminFaults(faults, new StoreFaults(member));
         this.guard = guard;
+        this.learners = learners;
         this.root = new RootSetup(member);
     }
 
@@ -85,6 +88,8 @@ public final class AdminEndpoint implements Api {
             case "/raft" -> exchange.requireMethod("GET", this::details);
             case "/auth" -> exchange.requireMethod("GET", this::auth);
             case "/root" -> guard.requireToken(exchange, () -> exchange.requireMethod("PUT", root::handle));
+            case "/learners" -> guard.requireToken(exchange, () -> exchange.requireMethod("POST", learners::add));
+            case "/promote" -> guard.requireToken(exchange, () -> exchange.requireMethod("POST", learners::promote));
             case "/quota" -> exchange.requireMethod("GET", this::quota);
             case "/clients" -> exchange.requireMethod("GET", this::clients);
             case "/leader" -> exchange.requireMethod("POST", this::makeLeader);

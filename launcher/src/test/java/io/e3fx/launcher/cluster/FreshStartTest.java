@@ -1,0 +1,102 @@
+package io.e3fx.launcher.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.SavedCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that a reset leaves either the old data or the new, wherever it fails or is killed. */
+class FreshStartTest {
+
+    @TempDir
+    private Path home;
+
+    private ClusterFiles files;
+    private Path oldData;
+    private Path saved;
+    private FreshStart reset;
+
+    @BeforeEach
+    void createCluster() throws Exception {
+        files = new ClusterFiles(ClusterFixture.prepare(home.resolve("demo")));
+        oldData = Files.createDirectory(files.folder().resolve("etcd1.etcd"));
+        saved = home.resolve("saved");
+        SaveFiles.write(saved, 1);
+        reset = FreshStart.check(
+                new KnownCluster(files.folder()), ClusterSpec.ANY.withSnapshot(new SavedCluster(saved)));
+    }
+
+    @Test
+    void replacesTheDataAndKeepsThePorts() throws Exception {
+        var ports = files.record().orElseThrow().ports();
+
+        reset.replaceData();
+
+        assertThat(oldData).doesNotExist();
+        assertThat(files.initialSnapshot()).hasSameBinaryContentAs(saved);
+        assertThat(files.record().orElseThrow().ports()).isEqualTo(ports);
+        assertNoLeftovers();
+    }
+
+    @Test
+    void keepsTheOldDataIfTheSnapshotCannotBeCopied() throws Exception {
+        var before = files.record();
+        Files.delete(saved);
+
+        assertThatThrownBy(reset::replaceData).isInstanceOf(ClusterException.class);
+
+        assertThat(oldData).exists();
+        assertThat(files.record()).isEqualTo(before);
+        assertNoLeftovers();
+    }
+
+    @Test
+    void nextStartDiscardsAnIncompleteCopy() throws Exception {
+        Files.writeString(
+                Files.createDirectory(files.folder().resolve("fresh.tmp")).resolve("initial.snap.tmp"), "half");
+
+        ClusterOpening.of(files.folder(), ClusterSpec.ANY).release();
+
+        assertThat(oldData).exists();
+        assertThat(files.initialSnapshot()).doesNotExist();
+        assertNoLeftovers();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fresh", "fresh.cleared"})
+    void nextStartFinishesACommittedReset(String stage) throws Exception {
+        ClusterFiles staged =
+                new ClusterFiles(Files.createDirectory(files.folder().resolve(stage)));
+        var before = files.record().orElseThrow();
+        var next = before.with(before.settings().withNewToken());
+        staged.save(next);
+        if (stage.equals("fresh")) {
+            Files.copy(saved, staged.initialSnapshot());
+        } else {
+            Files.delete(oldData);
+            Files.copy(saved, files.initialSnapshot());
+        }
+
+        ClusterOpening.of(files.folder(), ClusterSpec.ANY).release();
+
+        assertThat(oldData).doesNotExist();
+        assertThat(files.initialSnapshot()).hasSameBinaryContentAs(saved);
+        assertThat(files.record().orElseThrow().settings()).isEqualTo(next.settings());
+        assertNoLeftovers();
+    }
+
+    private void assertNoLeftovers() {
+        assertThat(files.folder()).isDirectoryNotContaining("glob:**/fresh*");
+    }
+}

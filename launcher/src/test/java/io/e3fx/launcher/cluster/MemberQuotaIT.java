@@ -1,0 +1,43 @@
+package io.e3fx.launcher.cluster;
+
+import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.e3fx.client.admin.SpaceQuota;
+import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.MemberMemory;
+import io.e3fx.launcher.cluster.spec.SavedCluster;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("long")
+@Timeout(300)
+class MemberQuotaIT {
+
+    @Test
+    void rejectsAQuotaAtWhichTheMembersWouldCompact(@TempDir Path home) throws Exception {
+        KnownCluster known = new KnownCluster(ClusterFixture.prepare(home.resolve("demo"), 1));
+        SaveFiles.write(home.resolve("saved"), 3);
+        Optional<MemberMemory> memory = Optional.of(MemberMemory.parse("512m"));
+        ClusterSpec spec = ClusterSpec.ANY.withMemory(memory).withSnapshot(new SavedCluster(home.resolve("saved")));
+        try (LocalCluster cluster = FreshStart.check(known, spec).open(NodeRuntime.find(), _ -> {})) {
+            cluster.start();
+            cluster.awaitReady(TIMEOUT);
+            SpaceQuota reported = known.storage(known.readStatus()).quota().orElseThrow();
+            assertThat(MemberQuota.of(memory, List.of()).bytes()).isCloseTo(reported.quotaBytes(), withinPercentage(5));
+
+            MemberQuota.of(memory, List.of("--quota-backend-bytes=4300000")).requireKeepsData(known);
+            assertThatThrownBy(() -> MemberQuota.of(memory, List.of("--quota-backend-bytes=4100000"))
+                            .requireKeepsData(known))
+                    .hasMessageContaining("too low for the 3");
+        }
+    }
+}

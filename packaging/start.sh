@@ -156,7 +156,7 @@ start() {
         app)
             [ $# -gt 0 ] && shift
             set -- io.e3fx.app.Main "$@"
-            [ "$(uname -s)" = Darwin ] && set -- -Xdock:name=e3fx "-Xdock:icon=$lib/app/e3fx.icns" "$@"
+            [ "$(uname -s)" = Darwin ] && set -- "-Xdock:icon=$lib/app/e3fx.icns" "$@"
             program=window
             exec_java "$@"
             ;;

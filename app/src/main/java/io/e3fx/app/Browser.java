@@ -6,6 +6,7 @@ import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.SettingsFile;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.os.OperatingSystem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -29,8 +30,13 @@ public final class Browser extends Application {
     private SettingsFile.Loaded loaded = new SettingsFile.Loaded(Settings.defaults(), Optional.empty());
     private Optional<Path> newerSettings = Optional.empty();
 
-    /** Called by JavaFX. */
-    public Browser() {}
+    /** Called by JavaFX, on the FX thread. */
+    public Browser() {
+        if (OperatingSystem.current() == OperatingSystem.MAC) {
+            // Glass keeps the first name that it gets for Hide and Quit. Without a bundle, that would be this class's.
+            com.sun.glass.ui.Application.GetApplication().setName(Texts.load().get("app.name"));
+        }
+    }
 
     static Optional<Path> home() {
         return Optional.ofNullable(System.getProperty(HOME_PROPERTY)).map(Path::of);

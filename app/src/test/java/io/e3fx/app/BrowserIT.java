@@ -43,7 +43,7 @@ class BrowserIT {
         Files.writeString(file, "{\"version\":1,\"appearance\":\"DA");
         System.setProperty(Browser.HOME_PROPERTY, home.toString());
         try {
-            Browser browser = new Browser();
+            Browser browser = FxExtension.onFx(Browser::new);
             browser.init();
             robot.interact(() -> browser.start(new Stage()));
             String notice = "Could not read the settings";

@@ -264,7 +264,7 @@ class OneTabWindowTest extends KitWindow {
 
     private List<String> menuItems() {
         return FxExtension.onFx(() -> driver.menuItems().stream()
-                .filter(MenuItem::isVisible)
+                .filter(item -> !item.isDisable())
                 .map(MenuItem::getText)
                 .toList());
     }

@@ -112,7 +112,7 @@ class SafeDefaultsWindowTest extends KitWindow {
             driver.switchTo(api);
             driver.advance(Duration.ofSeconds(3));
             driver.click("Load sample keys");
-            driver.expect("the samples", () -> driver.showsToast("16 sample keys") && !samples.isVisible());
+            driver.expect("the samples", () -> driver.showsToast("16 sample keys") && samples.isDisable());
             driver.choose(ChangesTool.UNDO);
             driver.expect("an empty tree", () -> driver.shows("No keys yet"));
         }
@@ -120,7 +120,7 @@ class SafeDefaultsWindowTest extends KitWindow {
 
         put("/real", "1");
         driver.advance(Duration.ofSeconds(3));
-        driver.expect("no offer in v2", () -> !samples.isVisible() && !driver.shows("Load sample keys"));
+        driver.expect("no offer in v2", () -> samples.isDisable() && !driver.shows("Load sample keys"));
     }
 
     @Test

@@ -198,7 +198,7 @@ class ShellWindowTest extends KitWindow {
         driver.choose(AppCommand.PALETTE);
         driver.type("Allow changes");
         driver.press(KeyCode.ENTER);
-        assertThat(driver.menuItem(AppCommand.ALLOW_CHANGES).isVisible()).isFalse();
+        assertThat(driver.menuItem(AppCommand.ALLOW_CHANGES).isDisable()).isTrue();
         driver.choose(AppCommand.HISTORY);
         driver.expect("the versions", () -> driver.hasFocus("#history-versions"));
         driver.press(KeyCode.DOWN);

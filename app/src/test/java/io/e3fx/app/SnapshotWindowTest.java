@@ -270,7 +270,7 @@ class SnapshotWindowTest extends KitWindow {
                 .noneMatch(driver::isUsable);
         assertThat(List.of("Live", "snapshot.invalid")).noneMatch(driver::showsPartly);
         assertThat(List.of(AppCommand.COPY_CURL, AppCommand.EDIT, AppCommand.RECONNECT))
-                .noneMatch(command -> driver.menuItem(command).isVisible());
+                .allMatch(command -> driver.menuItem(command).isDisable());
         ConnectionWriteRule rule = driver.workspace().cluster().session().writeRule();
         rule.allow();
         assertThat(rule.allowsWrites()).isFalse();

@@ -2,9 +2,8 @@ package io.e3fx.app.connect;
 
 import atlantafx.base.controls.CustomTextField;
 import io.e3fx.app.paste.PastedScript;
-import java.util.Objects;
+import io.e3fx.app.ui.ClipboardText;
 import java.util.function.Consumer;
-import javafx.scene.input.Clipboard;
 
 /** A field for client URLs or a host. A pasted command goes to a callback instead, with its line breaks intact. */
 public final class AddressField extends CustomTextField {
@@ -15,13 +14,9 @@ public final class AddressField extends CustomTextField {
         this.onCommand = onCommand;
     }
 
-    static String clipboard() {
-        return Objects.requireNonNullElse(Clipboard.getSystemClipboard().getString(), "");
-    }
-
     @Override
     public void paste() {
-        String text = clipboard();
+        String text = ClipboardText.read();
         if (PastedScript.isCommand(text)) {
             onCommand.accept(text);
         } else {

@@ -4,6 +4,7 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.paste.ConnectionOption;
 import io.e3fx.app.paste.PastedScript;
 import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
@@ -79,8 +80,7 @@ final class ConnectFields extends VBox {
         readOnly = ui.id(WriteCaution.READ_ONLY.name(), ui.checkBox("caution.READ_ONLY", false));
         location = ui.choice("location", List.of(ConnectForm.Location.values()));
         presets = ui.named("fill", new MenuButton(), Styles.SMALL);
-        presets.getItems()
-                .add(Nodes.menuItem(ui.text("fill.clipboard"), () -> onCommand.accept(AddressField.clipboard())));
+        presets.getItems().add(Nodes.menuItem(ui.text("fill.clipboard"), () -> onCommand.accept(ClipboardText.read())));
         for (Preset preset : Preset.values()) {
             presets.getItems().add(Nodes.menuItem(preset.title, () -> fill(preset)));
         }

@@ -1,15 +1,13 @@
 package io.e3fx.app.page;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
-import java.util.Map;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.input.Clipboard;
-import javafx.scene.input.DataFormat;
 import javafx.scene.layout.HBox;
 
 /** A shell command or an address, with a button that copies it. */
@@ -37,7 +35,7 @@ public final class CommandBox extends HBox {
     }
 
     private void copyLine() {
-        Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, code.getText()));
+        ClipboardText.copy(code.getText());
         copy.setGraphic(Icon.CHECK.view());
     }
 }

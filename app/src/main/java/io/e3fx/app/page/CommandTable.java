@@ -157,7 +157,7 @@ public final class CommandTable {
         return entry(command).checked;
     }
 
-    /** Whether menus list a command. */
+    /** Whether context menus list a command. The menu bar disables one that is not offered. */
     public ReadOnlyBooleanProperty offeredProperty(AppCommand command) {
         return entry(command).offered;
     }

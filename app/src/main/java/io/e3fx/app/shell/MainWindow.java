@@ -27,7 +27,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PulseTimer;
 import io.e3fx.app.ui.StrayCarets;
 import io.e3fx.app.ui.Subscriptions;
-import io.e3fx.app.ui.TextInput;
+import io.e3fx.app.ui.SystemInput;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.AppIcon;
@@ -163,7 +163,7 @@ public final class MainWindow implements AutoCloseable {
         Scene scene = new Scene(layers, SettingsStore.WIDTH, SettingsStore.HEIGHT);
         scene.addEventFilter(KeyEvent.KEY_PRESSED, menu::press);
         scene.addEventHandler(KeyEvent.KEY_PRESSED, menu::explainDisabledShortcut);
-        TextInput.install(scene);
+        SystemInput.install(scene);
         SnapshotDrop.install(scene, this::openSnapshot);
         subscriptions.add(StrayCarets.install());
         subscriptions.add(PulseTimer.slowWhileMinimized(stage));

@@ -24,10 +24,12 @@ import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.ToggleGroup;
+import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 
 /**
- * The menu bar. It lists every command with its shortcut, except commands that the displayed keyspace does not support.
+ * The menu bar. It lists every command with its shortcut, and disables those that the selected tab does not offer. It
+ * never hides an item, because JavaFX rebuilds the whole native menu bar of macOS for each one, and leaks listeners.
  *
  * <p>On macOS, the menu bar stays active during a modal dialog, so its items are disabled here. The command tables do
  * not change, because a dialog may itself run a command.
@@ -47,6 +49,7 @@ final class MenuModel {
     private final Texts texts;
     private final ObservableValue<Boolean> hasDialog;
     private final Map<AppCommand, MenuItem> items = new HashMap<>();
+    private final Map<KeyCombination, AppCommand> secondShortcuts = new HashMap<>();
     private final MenuItems window;
     private final MenuItems page;
     private final MenuBar bar = new MenuBar();
@@ -76,8 +79,6 @@ final class MenuModel {
                                 items(Diagnostics.MANUAL, AppCommand.PALETTE, AppCommand.SHORTCUTS),
                                 items(Diagnostics.OPEN_LOG, Diagnostics.COPY),
                                 items(AppCommand.ABOUT)));
-        Runnable tidy = () -> bar.getMenus().forEach(menu -> MenuItems.hideRedundantItems(menu.getItems()));
-        items.values().forEach(item -> item.visibleProperty().subscribe((_, _) -> tidy.run()));
     }
 
     /**
@@ -94,6 +95,11 @@ final class MenuModel {
                 press.consume();
             }
         }
+        secondShortcuts.forEach((keys, command) -> {
+            if (keys.match(press) && page.run(command)) {
+                press.consume();
+            }
+        });
     }
 
     /**
@@ -274,7 +280,8 @@ final class MenuModel {
         for (List<MenuItem> group : groups) {
             all.add(group);
         }
-        Menu menu = new Menu(texts.get("menu." + name));
+        String title = texts.get("menu." + name);
+        Menu menu = new Menu(Shortcuts.IS_MAC ? PaletteEntry.withoutMnemonic(title) : title);
         menu.getItems().setAll(MenuItems.separated(all));
         return menu;
     }
@@ -288,8 +295,9 @@ final class MenuModel {
     }
 
     private MenuItem item(AppCommand command) {
-        MenuItem item = (command.needsCluster() ? page : window).item(command);
+        MenuItem item = (command.needsCluster() ? page : window).permanentItem(command);
         command.shortcut().map(Shortcuts::of).ifPresent(item::setAccelerator);
+        command.shortcut().flatMap(Shortcuts::second).ifPresent(keys -> secondShortcuts.put(keys, command));
         items.put(command, item);
         return item;
     }

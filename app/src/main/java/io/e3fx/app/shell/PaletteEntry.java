@@ -36,6 +36,10 @@ record PaletteEntry(
     /** Matches the mnemonic marker in a menu title, as in {@code _File} or {@code 文件(_F)}. */
     private static final Pattern MNEMONIC = Pattern.compile("\\(_.\\)|_");
 
+    static String withoutMnemonic(String title) {
+        return MNEMONIC.matcher(title).replaceAll("");
+    }
+
     static PaletteEntry of(PaletteAction action) {
         return new PaletteEntry(action.group(), action.title(), List.of(), "", true, false, action.run());
     }
@@ -46,7 +50,7 @@ record PaletteEntry(
      */
     static List<PaletteEntry> of(List<Menu> menus, List<PaletteAction> actions) {
         List<PaletteEntry> entries = new ArrayList<>();
-        menus.forEach(menu -> collect(menu, MNEMONIC.matcher(menu.getText()).replaceAll(""), entries));
+        menus.forEach(menu -> collect(menu, withoutMnemonic(menu.getText()), entries));
         Set<String> titles = entries.stream()
                 .filter(PaletteEntry::isEnabled)
                 .map(PaletteEntry::title)

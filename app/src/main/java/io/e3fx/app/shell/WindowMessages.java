@@ -1,11 +1,10 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.app.page.WindowHost;
+import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.app.ui.Texts;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
-import javafx.scene.input.Clipboard;
-import javafx.scene.input.ClipboardContent;
 import javafx.stage.Window;
 
 /** Shows messages as toasts. Confined to the FX thread. */
@@ -52,9 +51,7 @@ class WindowMessages implements WindowHost {
 
     @Override
     public void copy(String text, String what) {
-        ClipboardContent content = new ClipboardContent();
-        content.putString(text);
-        Clipboard.getSystemClipboard().setContent(content);
+        ClipboardText.copy(text);
         toast(texts.get("copied", what));
     }
 

@@ -77,6 +77,11 @@ public record Controls(Texts texts, String feature) {
         return id(name, Nodes.iconButton(icon, text(name), action, Styles.SMALL));
     }
 
+    /** Creates an icon button whose name ends with its shortcut. {@code keys} are those of Linux. */
+    public Button iconButton(String name, String keys, Icon icon, Runnable action) {
+        return id(name, Nodes.iconButton(icon, Shortcuts.label(texts, text(name), keys), action, Styles.SMALL));
+    }
+
     /** Puts a label above the input. {@code name} determines the label's text and the input's ID. */
     public VBox field(String name, Control input, String... styleClasses) {
         return RequestDialog.field(text(name), named(name, input, styleClasses));

@@ -45,7 +45,7 @@ public final class Dialogs {
                 .addEventFilter(
                         WindowEvent.WINDOW_HIDDEN,
                         _ -> Gtk.ifRunning().map(QueuedKeys::new).ifPresent(QueuedKeys::passToOwner));
-        TextInput.install(dialog.getDialogPane().getScene());
+        SystemInput.install(dialog.getDialogPane().getScene());
         dialog.setOnShown(_ -> dialog.getDialogPane().requestLayout());
         dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, press -> {
             if (press.getCode() == KeyCode.ESCAPE && swallowsEscape(press.getTarget())) {
@@ -56,6 +56,10 @@ public final class Dialogs {
                     && (press.getTarget() instanceof CheckBox || press.getTarget() instanceof RadioButton)) {
                 // These controls treat Enter as a click. Bypass them, so that Enter reaches the default button.
                 dialog.getDialogPane().fireEvent(press.copyFor(null, dialog.getDialogPane()));
+                press.consume();
+            } else if (Shortcuts.closesDialog(press)) {
+                Window window = dialog.getDialogPane().getScene().getWindow();
+                window.fireEvent(new WindowEvent(window, WindowEvent.WINDOW_CLOSE_REQUEST));
                 press.consume();
             }
         });

@@ -68,7 +68,7 @@ public final class Form extends RequestDialog {
 
     /** Requires the action's button to be pressed: Enter elsewhere does not run it. */
     public Form withoutDefaultButton() {
-        action().setDefaultButton(false);
+        requireButton();
         return this;
     }
 

@@ -40,6 +40,7 @@ public abstract class RequestDialog {
     private final Button action;
     private final Node cancel;
     private boolean isDestructive;
+    private boolean requiresButton;
     private Optional<ProductionFields> production = Optional.empty();
 
     /**
@@ -75,6 +76,7 @@ public abstract class RequestDialog {
         action.setId("dialog-action");
         cancel.setId("dialog-cancel");
         action.getStyleClass().add(Styles.ACCENT);
+        dialog.getDialogPane().getScene().focusOwnerProperty().subscribe((_, _) -> updateDefaultButton());
         // Exempt the button from uniform sizing, so that it grows when its text gets longer.
         ButtonBar.setButtonUniformSize(action, false);
         dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, press -> {
@@ -120,6 +122,18 @@ public abstract class RequestDialog {
         return true;
     }
 
+    /** Requires the action's button to be pressed: Enter elsewhere does not run it. */
+    protected final void requireButton() {
+        requiresButton = true;
+        updateDefaultButton();
+    }
+
+    /** On macOS, Enter goes to the default button even while Cancel has the focus. */
+    private void updateDefaultButton() {
+        boolean hasCancelFocus = cancel.equals(dialog.getDialogPane().getScene().getFocusOwner());
+        action.setDefaultButton(!isDestructive && !requiresButton && !hasCancelFocus);
+    }
+
     /** Marks the action as one that destroys data: the dialog never gives it the focus, and Enter does not run it. */
     protected final void markDestructive() {
         setDestructive(true);
@@ -128,7 +142,7 @@ public abstract class RequestDialog {
     /** Sets whether the action destroys data, for dialogs in which that depends on the input. */
     protected final void setDestructive(boolean destroys) {
         isDestructive = destroys;
-        action.setDefaultButton(!destroys);
+        updateDefaultButton();
         if (destroys && action.isFocused()) {
             cancel.requestFocus();
         }
@@ -234,6 +248,8 @@ public abstract class RequestDialog {
     protected final Node addButton(String text, Runnable pressed) {
         ButtonType type = new ButtonType(text, ButtonBar.ButtonData.LEFT);
         dialog.getDialogPane().getButtonTypes().add(type);
+        // The pane has made the action its default button again.
+        updateDefaultButton();
         return intercept(type, pressed);
     }
 

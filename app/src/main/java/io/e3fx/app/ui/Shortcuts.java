@@ -1,6 +1,7 @@
 package io.e3fx.app.ui;
 
 import io.e3fx.os.OperatingSystem;
+import java.util.Optional;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyCombination;
@@ -9,7 +10,8 @@ import javafx.scene.input.KeyEvent;
 /** Key combinations that differ between platforms. */
 public final class Shortcuts {
 
-    private static final OperatingSystem OS = OperatingSystem.current();
+    /** The system whose keyboard and mouse conventions apply. */
+    public static final OperatingSystem OS = OperatingSystem.current();
 
     /** Whether the keyboard conventions are those of macOS. */
     public static final boolean IS_MAC = OS == OperatingSystem.MAC;
@@ -17,6 +19,9 @@ public final class Shortcuts {
     private static final KeyCombination DELETE_KEY = new KeyCodeCombination(KeyCode.DELETE);
     private static final KeyCombination COMMAND_BACKSPACE =
             new KeyCodeCombination(KeyCode.BACK_SPACE, KeyCombination.META_DOWN);
+    private static final KeyCombination COMMAND_W = new KeyCodeCombination(KeyCode.W, KeyCombination.META_DOWN);
+    private static final KeyCombination COMMAND_UP = new KeyCodeCombination(KeyCode.UP, KeyCombination.META_DOWN);
+    private static final KeyCombination COMMAND_DOWN = new KeyCodeCombination(KeyCode.DOWN, KeyCombination.META_DOWN);
 
     /** The combination that menus show for deleting the selection. Most Mac keyboards have no Delete key. */
     public static final KeyCombination DELETE = IS_MAC ? COMMAND_BACKSPACE : DELETE_KEY;
@@ -37,8 +42,32 @@ public final class Shortcuts {
                 switch (os) {
                     case LINUX -> keys;
                     case MAC -> forMac(keys);
-                    case WINDOWS -> keys.replace("Shortcut+Alt+", "Shift+Alt+");
+                    case WINDOWS -> forWindows(keys);
                 });
+    }
+
+    /** Returns the second shortcut that a command has on this system. The menus show only the first. */
+    public static Optional<KeyCombination> second(String keys) {
+        return second(keys, OS);
+    }
+
+    public static Optional<KeyCombination> second(String keys, OperatingSystem os) {
+        boolean keepsLinuxKeys = switch (os) {
+            case LINUX -> false;
+            case MAC -> keys.startsWith("Ctrl+Page ");
+            case WINDOWS -> keys.equals("Shortcut+Shift+F");
+        };
+        return keepsLinuxKeys ? Optional.of(KeyCombination.valueOf(keys)) : Optional.empty();
+    }
+
+    /** Appends this system's equivalent of a Linux shortcut to a label, as in {@code Next (F3)}. */
+    public static String label(Texts texts, String label, String keys) {
+        return texts.get("withShortcut", label, of(keys).getDisplayText());
+    }
+
+    private static String forWindows(String keys) {
+        // Microsoft Pinyin takes Ctrl+Shift+F for itself.
+        return keys.equals("Shortcut+Shift+F") ? "Shortcut+E" : keys.replace("Shortcut+Alt+", "Shift+Alt+");
     }
 
     private static String forMac(String keys) {
@@ -52,6 +81,9 @@ public final class Shortcuts {
             // macOS reserves Option+arrow for moving the cursor by words.
             case "Alt+Left" -> "Shortcut+Open Bracket";
             case "Alt+Right" -> "Shortcut+Close Bracket";
+            // JavaFX's native menus show Page Down and Page Up as punctuation marks.
+            case "Ctrl+Page Down" -> "Shortcut+Alt+Right";
+            case "Ctrl+Page Up" -> "Shortcut+Alt+Left";
             // The default case would map Alt+Z to Command+Option+Z, which the Revert command already uses.
             case "Alt+Z" -> "Shortcut+Alt+L";
             default -> keys.contains("Alt+") && !keys.contains("Shortcut+") ? "Shortcut+" + keys : keys;
@@ -71,6 +103,21 @@ public final class Shortcuts {
                 && !typed.isMetaDown()
                 && !text.isEmpty()
                 && !Character.isISOControl(text.charAt(0));
+    }
+
+    /** Whether the event is Command+W on macOS. */
+    static boolean closesDialog(KeyEvent press) {
+        return IS_MAC && COMMAND_W.match(press);
+    }
+
+    /** Whether the event is Command+Up on macOS, which goes to the enclosing directory, as in Finder. */
+    public static boolean goesToParent(KeyEvent press) {
+        return IS_MAC && COMMAND_UP.match(press);
+    }
+
+    /** Whether the event is Command+Down on macOS, which opens the selected row, as in Finder. */
+    public static boolean opensRow(KeyEvent press) {
+        return IS_MAC && COMMAND_DOWN.match(press);
     }
 
     /** Whether the event is Delete or Command+Backspace. */

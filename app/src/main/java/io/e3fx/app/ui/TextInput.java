@@ -24,7 +24,7 @@ public final class TextInput {
     private TextInput() {}
 
     /** Applies the rules to a window's scene. */
-    public static void install(Scene scene) {
+    static void install(Scene scene) {
         TextInput input = new TextInput();
         scene.addEventFilter(InputMethodEvent.INPUT_METHOD_TEXT_CHANGED, input::follow);
         scene.addEventFilter(KeyEvent.KEY_PRESSED, input::pressed);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.scene.input.KeyCombination;
 import org.junit.jupiter.api.Test;
 
 /** Compares the table of menu commands in docs/shortcuts.md with the commands. */
@@ -45,13 +46,15 @@ class DocumentedShortcutsTest {
 
     private String row(AppCommand command, String keys) {
         return Stream.of(OperatingSystem.LINUX, OperatingSystem.WINDOWS, OperatingSystem.MAC)
-                .map(os -> format(keys, os))
+                .map(os -> Stream.concat(Stream.of(Shortcuts.of(keys, os)), Shortcuts.second(keys, os).stream())
+                        .map(combination -> format(combination, os))
+                        .collect(Collectors.joining(", ")))
                 .collect(Collectors.joining(" | ", "| **" + texts.get(command.textKey()) + "** | ", " |"));
     }
 
-    private static String format(String keys, OperatingSystem os) {
+    private static String format(KeyCombination keys, OperatingSystem os) {
         boolean isMac = os == OperatingSystem.MAC;
-        return Stream.of(Shortcuts.of(keys, os).getName().split("\\+"))
+        return Stream.of(keys.getName().split("\\+"))
                 .map(key -> switch (key) {
                     case "Shortcut" -> isMac ? "Cmd" : "Ctrl";
                     case "Alt" -> isMac ? "Option" : "Alt";

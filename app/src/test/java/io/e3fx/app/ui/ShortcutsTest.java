@@ -10,6 +10,7 @@ import java.lang.reflect.Field;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
@@ -31,7 +32,7 @@ class ShortcutsTest {
 
         List<KeyCombination> shortcuts = commands.stream()
                 .flatMap(command -> command.shortcut().stream())
-                .map(keys -> Shortcuts.of(keys, os))
+                .flatMap(keys -> Stream.concat(Stream.of(Shortcuts.of(keys, os)), Shortcuts.second(keys, os).stream()))
                 .toList();
 
         assertThat(shortcuts).isNotEmpty().doesNotHaveDuplicates().noneMatch(keys -> typesCharacter(keys, os));
@@ -42,6 +43,8 @@ class ShortcutsTest {
         "LINUX, Shortcut+Alt+Z, Shortcut+Alt+Z",
         "WINDOWS, Shortcut+Alt+Z, Shift+Alt+Z",
         "WINDOWS, Alt+3, Alt+3",
+        "WINDOWS, Shortcut+Shift+F, Shortcut+E",
+        "MAC, Ctrl+Page Down, Shortcut+Alt+Right",
         "MAC, F3, Shortcut+G",
         "MAC, Shift+F3, Shortcut+Shift+G",
         "MAC, Shortcut+G, Ctrl+G",

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TextsTest {
 
@@ -33,6 +34,15 @@ class TextsTest {
 
         assertThat(chinese.get("storage.age", chinese.duration(Duration.ofSeconds(95))))
                 .isEqualTo("扫描于 1 分钟 35 秒前。");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"app/messages.properties", "app/messages_zh_Hans.properties"})
+    void noTextNamesAShortcut(String bundle) throws IOException {
+        Pattern shortcut = Pattern.compile("\\b(Ctrl|Cmd|Alt|Shift)\\b|\\bF\\d+\\b|[(（](Esc|Enter)");
+
+        assertThat(read(bundle).values())
+                .noneMatch(text -> shortcut.matcher((String) text).find());
     }
 
     @Test

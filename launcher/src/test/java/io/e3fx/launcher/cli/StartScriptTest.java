@@ -386,7 +386,9 @@ class StartScriptTest {
         Path portable = portableOnMac();
         Path javafx = Files.createDirectory(lib.resolve("javafx/mac-aarch64")).toRealPath();
 
-        assertThat(run(portable).out().lines()).contains("--module-path=" + javafx, "-Xdock:name=e3fx");
+        assertThat(run(portable).out().lines())
+                .contains("--module-path=" + javafx)
+                .anyMatch(word -> word.startsWith("-Xdock:icon="));
     }
 
     @ParameterizedTest

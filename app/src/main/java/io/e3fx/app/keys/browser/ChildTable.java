@@ -8,6 +8,7 @@ import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
 import io.e3fx.app.ui.LineFlow;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
 import java.time.InstantSource;
@@ -20,6 +21,7 @@ import java.util.stream.IntStream;
 import javafx.css.PseudoClass;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
@@ -206,12 +208,12 @@ public final class ChildTable extends LineFlow<ChildRow> {
     }
 
     private void pressed(KeyEvent press) {
-        if (press.isAltDown()) {
+        if (press.isAltDown() || Shortcuts.goesToParent(press)) {
             return;
         }
         int found = cursor().map(rows::indexOf).orElse(-1);
         int index = found < 0 && cursor().isPresent() ? lastIndex : found;
-        switch (press.getCode()) {
+        switch (Shortcuts.opensRow(press) ? KeyCode.ENTER : press.getCode()) {
             case UP -> step(index - 1, press);
             case DOWN -> step(found < 0 ? index : index + 1, press);
             case PAGE_UP -> step(index - visibleLineCount(), press);

@@ -15,6 +15,7 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Breadcrumb;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
@@ -39,6 +40,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -143,6 +145,14 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         table = new ChildTable(model, texts, clock, actions::open, rows::cells);
         subscriptions.add(model.previews().add(new RowPreviews.Viewport(this::visible, this::refresh)));
         VBox.setVgrow(table, Priority.ALWAYS);
+        table.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
+            if (Shortcuts.goesToParent(press)) {
+                press.consume();
+                shown.filter(directory -> !directory.isRoot())
+                        .map(TreePath::parent)
+                        .ifPresent(actions::open);
+            }
+        });
         columnHeader = new ColumnHeader(table, rows, columns, texts);
         ColumnMenu menu = new ColumnMenu(rows, columnHeader, texts);
         columnHeader.setOnContextMenuRequested(request -> {
@@ -299,7 +309,9 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
                 .orElse(""));
         Nodes.toggleStyleClass(
                 sorting, "field-problem", !isSorted && rows.status() != DirectoryTableViewModel.Status.READING);
-        Nodes.show(children, !now.isEmpty());
+        // A hidden table would lose the focus on the way into a subdirectory.
+        boolean awaitsRows = status.orElse(null) instanceof TreeRow.Loading && Nodes.ownsFocus(table);
+        Nodes.show(children, !now.isEmpty() || awaitsRows);
         Nodes.show(empty, now.isEmpty());
         if (now.isEmpty()) {
             status.ifPresentOrElse(

@@ -9,6 +9,7 @@ import io.e3fx.app.keys.tree.TreeLine;
 import io.e3fx.app.keys.tree.TreeRow;
 import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.tree.TreePath;
@@ -107,7 +108,8 @@ final class KeyCell extends HBox {
         preview.setPrefWidth(0);
         preview.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(preview, Priority.ALWAYS);
-        cancel = Nodes.iconButton(Icon.CLOSE, texts.get("tree.loading.cancel"), this::cancel, "small");
+        cancel = Nodes.iconButton(
+                Icon.CLOSE, Shortcuts.label(texts, texts.get("tree.loading.cancel"), "Esc"), this::cancel, "small");
         cancel.setFocusTraversable(false);
 
         for (Node optionalNode : List.of(star, bell, draft, badge, cancel)) {

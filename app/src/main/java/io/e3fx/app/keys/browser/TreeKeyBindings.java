@@ -5,6 +5,7 @@ import io.e3fx.app.keys.tree.LineId;
 import io.e3fx.app.keys.tree.TreeLine;
 import io.e3fx.app.keys.tree.TreeLines;
 import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
+import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.client.tree.TreePath;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -57,6 +58,8 @@ final class TreeKeyBindings {
             }
             case HOME -> moveCursor(0, press);
             case END -> moveCursor(Integer.MAX_VALUE, press);
+            case UP -> Shortcuts.goesToParent(press) && moveToParent(line(index()), press);
+            case DOWN -> Shortcuts.opensRow(press) && open(index(), press);
             default -> false;
         };
     }
@@ -101,8 +104,19 @@ final class TreeKeyBindings {
             model.close(line.key());
             return true;
         }
+        return moveToParent(line, press);
+    }
+
+    private boolean moveToParent(TreeLine line, KeyEvent press) {
         TreePath above = line.isNode() ? line.key().parent() : line.key();
         return moveCursor(Math.max(0, model.linesProperty().get().indexOf(LineId.of(above))), press);
+    }
+
+    private boolean open(int index, KeyEvent press) {
+        if (line(index).state() == TreeLine.State.LEAF) {
+            activate.accept(line(index));
+        }
+        return right(index, press);
     }
 
     private boolean right(int index, KeyEvent press) {

@@ -6,6 +6,7 @@ import io.e3fx.app.keys.search.SearchViewModel.State;
 import io.e3fx.app.keys.search.SearchViewModel.Trigger;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.client.tree.TreePath;
 import java.util.function.Predicate;
 import javafx.beans.value.ObservableValue;
@@ -49,6 +50,7 @@ final class SearchStatus extends VBox {
         FlowPane next = new FlowPane(
                 link(
                         "start",
+                        "Enter",
                         now -> now.state() instanceof State.Waiting,
                         () -> model.search(form.input(), Trigger.REQUEST)),
                 link(
@@ -70,7 +72,7 @@ final class SearchStatus extends VBox {
         HBox fixed = new HBox(
                 link("values", this::offersValues, form::searchValues),
                 Nodes.spacer(),
-                link("stop", now -> now.state() instanceof State.Running, model::stop));
+                link("stop", "Esc", now -> now.state() instanceof State.Running, model::stop));
         setMargin(bookmarkButton, new Insets(2, 0, 6, 0));
         getChildren().addAll(bookmarkButton, fixed, status, next);
     }
@@ -88,7 +90,13 @@ final class SearchStatus extends VBox {
                 && !form.input().text().isEmpty();
     }
 
-    private Node link(String name, Predicate<Results> isOffered, Runnable action) {
+    private Node link(String name, String keys, Predicate<Results> isOffered, Runnable action) {
+        Hyperlink link = link(name, isOffered, action);
+        link.setText(Shortcuts.label(page.context().texts(), link.getText(), keys));
+        return link;
+    }
+
+    private Hyperlink link(String name, Predicate<Results> isOffered, Runnable action) {
         Hyperlink link = new Hyperlink(page.text("search." + name));
         link.setId("search-" + name);
         link.setOnAction(_ -> {

@@ -18,6 +18,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.value.ValuePane;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.DirectoryNode;
@@ -99,7 +100,12 @@ public final class SearchTool {
         status = new SearchStatus(page, model, form, bookmarkButton());
         view.setTop(status);
         Nodes.shownWhen(view, model.resultsProperty().map(now -> !(now.state() instanceof State.None)));
-        Button clear = Nodes.iconButton(Icon.CLOSE, page.text("search.close"), this::leave, Styles.SMALL, "clear");
+        Button clear = Nodes.iconButton(
+                Icon.CLOSE,
+                Shortcuts.label(page.context().texts(), page.text("search.close"), "Esc"),
+                this::leave,
+                Styles.SMALL,
+                "clear");
         clear.setId("search-close");
         clear.setFocusTraversable(false);
         form.field().setRight(Nodes.shownWhen(clear, view.visibleProperty()));

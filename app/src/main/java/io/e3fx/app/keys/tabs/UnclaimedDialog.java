@@ -52,7 +52,7 @@ final class UnclaimedDialog extends RequestDialog {
         BooleanBinding isEmpty = Bindings.isEmpty(table.getSelectionModel().getSelectedItems());
         discard.disableProperty().bind(isEmpty);
         scope().watch(isEmpty, action()::setDisable);
-        action().setDefaultButton(false);
+        requireButton();
         scope().add(page.context()
                 .background()
                 .runInterruptibly(() -> drafts.stream().map(this::row).toList(), this::showRows));

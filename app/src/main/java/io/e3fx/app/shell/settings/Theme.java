@@ -118,6 +118,8 @@ public final class Theme implements AutoCloseable {
         if (!scene.getStylesheets().equals(sheets)) {
             scene.getStylesheets().setAll(sheets);
         }
+        // Windows and macOS draw the title bar in this scheme.
+        scene.getPreferences().setColorScheme(isDark() ? ColorScheme.DARK : ColorScheme.LIGHT);
     }
 
     @Override

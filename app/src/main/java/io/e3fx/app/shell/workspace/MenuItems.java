@@ -43,6 +43,15 @@ public final class MenuItems {
 
     /** Creates an item without an accelerator, because only one item per window may register a given accelerator. */
     public MenuItem item(AppCommand command) {
+        MenuItem item = permanentItem(command);
+        table.flatMap(commands -> commands.offeredProperty(command))
+                .orElse(true)
+                .subscribe(isOffered -> show(item, isOffered));
+        return item;
+    }
+
+    /** Like {@link #item}, but the item is disabled instead of hidden while its command is not offered. */
+    public MenuItem permanentItem(AppCommand command) {
         MenuItem item = command.isToggle() ? checkItem(command) : plainItem(command);
         item.setText(texts.get(command.textKey()));
         item.setMnemonicParsing(false);
@@ -55,9 +64,6 @@ public final class MenuItems {
                 .flatMap(commands -> commands.enabledProperty(command))
                 .orElse(false)
                 .subscribe(isEnabled -> item.setDisable(!isEnabled));
-        table.flatMap(commands -> commands.offeredProperty(command))
-                .orElse(true)
-                .subscribe(isOffered -> show(item, isOffered));
         return item;
     }
 

@@ -4,14 +4,12 @@ import io.e3fx.app.keys.browser.TreeDrops;
 import io.e3fx.app.keys.operations.CopiedKeys;
 import io.e3fx.app.page.SelectedKeys;
 import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.client.tree.TreePath;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import javafx.scene.input.Clipboard;
-import javafx.scene.input.ClipboardContent;
 
 /**
  * Holds cut or copied keys for all tabs of the window. The system clipboard receives their paths. Confined to the FX
@@ -24,11 +22,11 @@ public final class TreeClipboard {
     private String heldText = "";
 
     boolean isEmpty() {
-        return held.isEmpty() && !Clipboard.getSystemClipboard().hasString();
+        return held.isEmpty() && !ClipboardText.isPresent();
     }
 
     static String text() {
-        return Objects.requireNonNullElse(Clipboard.getSystemClipboard().getString(), "");
+        return ClipboardText.read();
     }
 
     /** Notes that the system clipboard now stands for the held keys. They are dropped once it has changed. */
@@ -63,8 +61,6 @@ public final class TreeClipboard {
     }
 
     private static void put(List<TreePath> keys, Function<TreePath, String> text) {
-        ClipboardContent content = new ClipboardContent();
-        content.putString(keys.stream().map(text).collect(Collectors.joining("\n")));
-        Clipboard.getSystemClipboard().setContent(content);
+        ClipboardText.copy(keys.stream().map(text).collect(Collectors.joining("\n")));
     }
 }

@@ -5,6 +5,7 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.WrappingRow;
@@ -61,8 +62,13 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         getStyleClass().add("comparison");
         list = new DifferenceList(texts.get("compare.accessible"), texts, DifferenceList.Numbers.SHOWN);
         list.setId("difference");
-        previous = Nodes.iconButton(Icon.CHEVRON_UP, texts.get("compare.previous"), () -> go(-1), "small");
-        next = Nodes.iconButton(Icon.CHEVRON_DOWN, texts.get("compare.next"), () -> go(1), "small");
+        previous = Nodes.iconButton(
+                Icon.CHEVRON_UP,
+                Shortcuts.label(texts, texts.get("compare.previous"), "Shift+F7"),
+                () -> go(-1),
+                "small");
+        next = Nodes.iconButton(
+                Icon.CHEVRON_DOWN, Shortcuts.label(texts, texts.get("compare.next"), "F7"), () -> go(1), "small");
         previous.setId("previous-change");
         next.setId("next-change");
         title.setMinWidth(0);

@@ -99,8 +99,8 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         subscriptions.add(myChange.stateProperty().subscribe(mine::show));
         subscriptions.add(theirChange.stateProperty().subscribe(theirs::show));
         Controls ui = new Controls(texts, "merge");
-        previous = ui.iconButton("previous", Icon.CHEVRON_UP, () -> model.ifPresent(merge -> merge.go(-1)));
-        next = ui.iconButton("next", Icon.CHEVRON_DOWN, () -> model.ifPresent(merge -> merge.go(1)));
+        previous = ui.iconButton("previous", "Shift+F7", Icon.CHEVRON_UP, () -> model.ifPresent(merge -> merge.go(-1)));
+        next = ui.iconButton("next", "F7", Icon.CHEVRON_DOWN, () -> model.ifPresent(merge -> merge.go(1)));
         allMine = ui.button("allMine", () -> model.ifPresent(merge -> merge.resolveRemaining(Resolution.MINE)));
         allTheirs = ui.button("allTheirs", () -> model.ifPresent(merge -> merge.resolveRemaining(Resolution.THEIRS)));
         Button cancelMerge = ui.button("cancel", cancel);

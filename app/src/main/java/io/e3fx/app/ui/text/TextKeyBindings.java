@@ -1,13 +1,12 @@
 package io.e3fx.app.ui.text;
 
+import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.TextAction;
 import io.e3fx.keyspace.syntax.Format;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.scene.TraversalDirection;
-import javafx.scene.input.Clipboard;
-import javafx.scene.input.ClipboardContent;
 import javafx.scene.input.InputMethodEvent;
 import javafx.scene.input.InputMethodTextRun;
 import javafx.scene.input.KeyCode;
@@ -236,7 +235,7 @@ public final class TextKeyBindings {
             case UNDO -> buffer.canUndo();
             case REDO -> buffer.canRedo();
             case CUT, COPY -> hasSelection();
-            case PASTE -> Clipboard.getSystemClipboard().hasString();
+            case PASTE -> ClipboardText.isPresent();
             default -> true;
         };
     }
@@ -274,16 +273,14 @@ public final class TextKeyBindings {
 
     private void copy() {
         if (hasSelection()) {
-            ClipboardContent content = new ClipboardContent();
-            content.putString(state().selectedText());
-            Clipboard.getSystemClipboard().setContent(content);
+            ClipboardText.copy(state().selectedText());
         }
     }
 
     /** Replaces the selection with the clipboard's text, converted to the buffer's line endings if it has any. */
     private void paste() {
-        String pasted = Clipboard.getSystemClipboard().getString();
-        if (pasted != null) {
+        String pasted = ClipboardText.read();
+        if (!pasted.isEmpty()) {
             boolean hasLines = buffer.text().contains("\n");
             replaceSelection(hasLines ? pasted.replace("\r\n", "\n").replace("\n", buffer.lineEnd()) : pasted);
         }

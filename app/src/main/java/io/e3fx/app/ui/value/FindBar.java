@@ -55,9 +55,9 @@ final class FindBar extends VBox implements AutoCloseable {
                 toggle("case", ui.text("case"), model.matchesCaseProperty()),
                 toggle("expression", ui.text("expression.tip"), model.regexProperty()),
                 count,
-                ui.iconButton("previous", Icon.CHEVRON_UP, model::previous),
-                ui.iconButton("next", Icon.CHEVRON_DOWN, model::next),
-                ui.iconButton("close", Icon.CLOSE, this::dismiss));
+                ui.iconButton("previous", "Shift+F3", Icon.CHEVRON_UP, model::previous),
+                ui.iconButton("next", "F3", Icon.CHEVRON_DOWN, model::next),
+                ui.iconButton("close", "Esc", Icon.CLOSE, this::dismiss));
         Button one = ui.button("replace", model::replace);
         Button all = ui.id("replace-all", ui.button("replaceAll", model::replaceAll));
         replaceRow = Nodes.row("find-row", replacement, one, all);

@@ -1,11 +1,7 @@
 package io.e3fx.app.keys.importexport;
 
-import io.e3fx.keyspace.plan.Differences;
-import io.e3fx.keyspace.plan.KeyDifference;
-import io.e3fx.keyspace.plan.OperationLimits;
-import io.e3fx.keyspace.plan.Plan;
-import io.e3fx.keyspace.plan.PlanRun;
-import io.e3fx.keyspace.plan.ValueEdit;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
@@ -13,11 +9,17 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
+import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.keyspace.plan.ValueEdit;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskReport;
-import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
@@ -33,8 +35,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What the previews of a restore and of an import plan, with added keys and edited values. */
 class PreviewPlansTest {

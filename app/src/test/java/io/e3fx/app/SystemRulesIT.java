@@ -1,0 +1,116 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import com.sun.javafx.tk.Toolkit;
+import io.e3fx.app.ui.FontsCondition;
+import io.e3fx.app.ui.Shortcuts;
+import io.e3fx.app.ui.SystemRulesAgent;
+import io.e3fx.os.OperatingSystem;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Stream;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.launcher.TagFilter;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
+
+/**
+ * Repeats the tests of the keyboard and the mouse under the rules of the two other systems. Each system needs its own
+ * JVM, because JavaFX and the app choose their rules once.
+ */
+@Tag("extended")
+@ExtendWith(FontsCondition.class)
+class SystemRulesIT {
+
+    private static final String TESTS = System.getProperty(
+            "e3fx.rules.tests", "SystemHabitsTest,EverydayTasksTest,KeyboardWindowTest,SafeDefaultsWindowTest");
+    private static final int MAX_MINUTES = 15;
+    private static final int MAX_STACK_FRAMES = 12;
+
+    @TempDir
+    Path folder;
+
+    static Stream<OperatingSystem> otherSystems() {
+        return Stream.of(OperatingSystem.values()).filter(system -> system != OperatingSystem.current());
+    }
+
+    @ParameterizedTest
+    @MethodSource("otherSystems")
+    void everydayTasksWork(OperatingSystem system) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.add("-javaagent:" + writeAgent() + "=" + system.name());
+        command.add("-De3fx.node.lib=" + System.getProperty("e3fx.node.lib"));
+        command.addAll(List.of("-ea", "-da:com.sun.javafx...", SystemRulesIT.class.getName(), system.name(), TESTS));
+        Path output = folder.resolve("output");
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+        // The class path is too long for a command line on Windows.
+        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+
+        Process tests = builder.start();
+        try {
+            boolean hasExited = tests.waitFor(MAX_MINUTES, TimeUnit.MINUTES);
+            String report = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
+            System.out.println(report);
+            assertThat(hasExited).as(report).isTrue();
+            assertThat(tests.exitValue()).as(report).isZero();
+        } finally {
+            tests.destroyForcibly().waitFor();
+        }
+    }
+
+    /** The jar has only a manifest, because the agent's class is on the class path. */
+    private Path writeAgent() throws IOException {
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().putValue("Premain-Class", SystemRulesAgent.class.getName());
+        Path jar = folder.resolve("agent.jar");
+        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+        return jar;
+    }
+
+    /** Runs the classes {@code arguments[1]} in the JVM that has the rules of the system {@code arguments[0]}. */
+    public static void main(String[] arguments) {
+        LauncherDiscoveryRequestBuilder request =
+                LauncherDiscoveryRequestBuilder.request().filters(TagFilter.excludeTags("long"));
+        for (String name : arguments[1].split(",", -1)) {
+            request.selectors(selectClass(SystemRulesIT.class.getPackageName() + "." + name));
+        }
+        SummaryGeneratingListener listener = new SummaryGeneratingListener();
+        LauncherFactory.create().execute(request.build(), listener);
+
+        TestExecutionSummary summary = listener.getSummary();
+        PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+        summary.printFailuresTo(out, MAX_STACK_FRAMES);
+        out.printf("%d of %d tests passed.%n", summary.getTestsSucceededCount(), summary.getTestsFoundCount());
+        OperatingSystem system = OperatingSystem.valueOf(arguments[0]);
+        KeyCode shortcutKey = system == OperatingSystem.MAC ? KeyCode.META : KeyCode.CONTROL;
+        boolean hasRules = Shortcuts.OS == system && Toolkit.getToolkit().getPlatformShortcutKey() == shortcutKey;
+        if (!hasRules) {
+            out.println("The agent has not switched the rules to " + system + ".");
+        }
+        boolean havePassed = summary.getTotalFailureCount() == 0 && summary.getTestsSucceededCount() > 0;
+        System.exit(hasRules && havePassed ? 0 : 1);
+    }
+}

@@ -54,15 +54,52 @@ public final class TextBuffer {
                     .flatMap(start -> offsetIn(other, caret).map(end -> new State(other, start, end)));
         }
 
-        /** Moves the selection to its text in another version. If that place is in doubt, only the cursor remains. */
+        /**
+         * Moves the selection to its text in another version, or to what has replaced that text. If that place is in
+         * doubt, only the cursor remains.
+         */
         State following(String other) {
             Edit edit = Edit.between(text, other);
-            OptionalInt shift = anchor == caret ? OptionalInt.empty() : selectionShift(other, edit);
-            if (shift.isPresent()) {
-                return new State(other, anchor + shift.getAsInt(), caret + shift.getAsInt());
+            Optional<State> selected = anchor == caret ? Optional.empty() : selectionIn(other, edit);
+            return selected.orElseGet(() -> {
+                int cursor = following(other, edit, caret);
+                return new State(other, cursor, cursor);
+            });
+        }
+
+        private Optional<State> selectionIn(String other, Edit edit) {
+            if (from() == 0 && to() == text.length()) {
+                return Optional.of(selecting(other, 0, other.length()));
             }
-            int cursor = following(other, edit, caret);
-            return new State(other, cursor, cursor);
+            OptionalInt shift = selectionShift(other, edit);
+            if (shift.isPresent()) {
+                return Optional.of(selecting(other, from() + shift.getAsInt(), to() + shift.getAsInt()));
+            }
+            if (from() <= edit.at() && edit.at() + edit.removed().length() <= to()) {
+                // Everything around the selection is unchanged.
+                return Optional.of(selecting(other, from(), to() + other.length() - text.length()));
+            }
+            return fieldIn(other);
+        }
+
+        /** Finds the new value of a selected field, by the rest of its line. Its name must start only that line. */
+        private Optional<State> fieldIn(String other) {
+            String name = "\n" + text.substring(text.lastIndexOf('\n', from() - 1) + 1, from());
+            String otherLines = "\n" + other;
+            int lineEnd = CursorMovement.lineEnd(text, from());
+            if (name.isBlank() || lineEnd < to() || count("\n" + text, name) != 1 || count(otherLines, name) != 1) {
+                return Optional.empty();
+            }
+            String rest = text.substring(to(), lineEnd);
+            int start = otherLines.indexOf(name) + name.length() - 1;
+            int end = CursorMovement.lineEnd(other, start) - rest.length();
+            return end > start && other.startsWith(rest, end)
+                    ? Optional.of(selecting(other, start, end))
+                    : Optional.empty();
+        }
+
+        private State selecting(String other, int start, int end) {
+            return anchor < caret ? new State(other, start, end) : new State(other, end, start);
         }
 
         private OptionalInt selectionShift(String other, Edit edit) {

@@ -23,7 +23,7 @@ class TextBufferTest {
     @CsvSource({
         "a|port 80|z, b|c|port 80|y, 9",
         "port 80 up, port 80 down, 5",
-        "a|port 80|z, a|port 91|z, -1",
+        "a|port 80|z, a|port 91|z, 7",
         "a|port 80|z, b|size 80|y, -1",
         "port 80|old, port 80|new|port 80|old, -1"
     })
@@ -32,6 +32,27 @@ class TextBufferTest {
         TextBuffer.State next =
                 new TextBuffer.State(before.replace('|', '\n'), start, start + 2).following(after.replace('|', '\n'));
         assertThat(next.selectedText().isEmpty() ? -1 : next.from()).isEqualTo(expectedStart);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "[count 9], [count 10]",
+        "[count 1], [count 10]",
+        "[a|b], [c]",
+        "x|[n 41|m 7]|y, x|[n 42|new|m 8]|y",
+        "t: 1|n: [41];|u: 1, new|t: 2|n: [105];|u: 2",
+        "- [a]|- b|t: 1, - c|- d|t: 2"
+    })
+    void selectionCoversWhatReplacedItsText(String before, String after) {
+        TextBuffer.State expected = marked(after);
+
+        assertThat(marked(before).following(expected.text()).selectedText()).isEqualTo(expected.selectedText());
+    }
+
+    /** Brackets enclose the selection, and a bar is a line feed. */
+    private static TextBuffer.State marked(String text) {
+        String plain = text.replaceAll("[\\[\\]]", "").replace('|', '\n');
+        return new TextBuffer.State(plain, Math.max(0, text.indexOf('[')), Math.max(0, text.indexOf(']') - 1));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.TestCluster;
@@ -17,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javafx.scene.AccessibleAttribute;
+import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.Tab;
@@ -120,6 +123,45 @@ class SeveralTabsWindowTest extends EditorWindow {
         driver.expect(
                 "the local tab",
                 () -> driver.workspace().cluster().localCluster().isPresent());
+    }
+
+    @Test
+    void cursorKeysNeverSelectAnotherCluster() {
+        openSaved("orders");
+        openSaved("sandbox");
+        for (KeyCode key : List.of(KeyCode.LEFT, KeyCode.RIGHT, KeyCode.UP, KeyCode.DOWN, KeyCode.HOME)) {
+            driver.reveal(TreePath.ROOT);
+            // The table's middle is below its only row.
+            driver.click("#directory-table");
+            driver.press(key);
+            driver.press(key);
+            assertThat(driver.hasFocus("#directory-table"))
+                    .as("the table's focus after %s", key)
+                    .isTrue();
+            driver.robot().interact(node(".clusters")::requestFocus);
+            driver.press(key);
+            assertThat(((TabPane) node(".clusters")).getSelectionModel().getSelectedIndex())
+                    .as("%s", key)
+                    .isEqualTo(2);
+        }
+    }
+
+    @Test
+    void homeStaysInACrowdedRow() {
+        openSaved("orders");
+        openSaved("sandbox");
+        cluster = kit.cluster();
+        connect();
+        driver.robot().interact(() -> wiring.window().window().setWidth(680));
+
+        driver.expect("Home and the last tab, but not the second", () -> {
+            List<Node> tabs =
+                    ((Parent) node(".clusters > .tab-header-area > .headers-region")).getChildrenUnmodifiable();
+            return tabs.stream()
+                    .map(tab -> tab.getBoundsInParent().getMaxX() > 0)
+                    .toList()
+                    .equals(List.of(true, false, true, true));
+        });
     }
 
     @Test

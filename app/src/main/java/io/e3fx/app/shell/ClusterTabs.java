@@ -37,6 +37,7 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Tab;
 import javafx.scene.control.TabPane;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 import javafx.stage.Window;
@@ -77,15 +78,25 @@ final class ClusterTabs implements AutoCloseable {
         pane.setTabClosingPolicy(TabPane.TabClosingPolicy.ALL_TABS);
         pane.skinProperty().subscribe((_, _) -> {
             if (pane.lookup(".clusters > .tab-header-area > .headers-region") instanceof Parent row) {
-                WholeTabs.install(row, pane.getSelectionModel().selectedIndexProperty());
+                WholeTabs.install(row, pane.getSelectionModel().selectedIndexProperty(), /* pinsFirst= */ true);
             }
         });
         KeyCombination paste = Shortcuts.of(AppCommand.PASTE.shortcut().orElseThrow());
         pane.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
-            if (paste.match(press) && Nodes.isFocusOwner(pane)) {
+            if ((paste.match(press) || isCursorKey(press)) && Nodes.isFocusOwner(pane)) {
                 passToPage(press);
             }
+            if (isCursorKey(press)) {
+                // The tab pane would select another cluster, which the user may not notice.
+                press.consume();
+            }
         });
+    }
+
+    private static boolean isCursorKey(KeyEvent press) {
+        KeyCode code = press.getCode();
+        boolean isPlain = !press.isAltDown() && !press.isControlDown() && !press.isMetaDown();
+        return isPlain && (code.isArrowKey() || code == KeyCode.HOME || code == KeyCode.END);
     }
 
     /** A click on a tab leaves the focus on the row of tabs, outside the page. */

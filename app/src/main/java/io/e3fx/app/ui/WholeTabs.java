@@ -23,21 +23,27 @@ public final class WholeTabs {
     private final List<Node> tabs;
     private final Node clip;
     private final ObservableValue<Number> selectedIndex;
+    private final boolean pinsFirst;
     private Subscription following = Subscription.EMPTY;
     private int firstShown;
     private int firstWanted;
     private boolean isScrolled;
     private double scrolledPixels;
 
-    private WholeTabs(Parent row, ObservableValue<Number> selectedIndex) {
+    private WholeTabs(Parent row, ObservableValue<Number> selectedIndex, boolean pinsFirst) {
+        this.pinsFirst = pinsFirst;
         this.tabs = row.getChildrenUnmodifiable();
         this.clip = row.getClip();
         this.selectedIndex = selectedIndex;
     }
 
-    /** Arranges the row from now on. It must have a clip, and only tabs as its children. */
-    public static void install(Parent row, ObservableValue<Number> selectedIndex) {
-        WholeTabs whole = new WholeTabs(row, selectedIndex);
+    /**
+     * Arranges the row from now on. It must have a clip, and only tabs as its children.
+     *
+     * @param pinsFirst whether the first tab stays in place while the others scroll
+     */
+    public static void install(Parent row, ObservableValue<Number> selectedIndex, boolean pinsFirst) {
+        WholeTabs whole = new WholeTabs(row, selectedIndex, pinsFirst);
         row.getChildrenUnmodifiable().subscribe(whole::followTabs);
         row.getClip().layoutBoundsProperty().subscribe((_, _) -> whole.arrange());
         row.getParent().addEventFilter(ScrollEvent.SCROLL, whole::scroll);
@@ -68,7 +74,7 @@ public final class WholeTabs {
         int steps = (int) (scrolledPixels / SCROLL_STEP_PIXELS);
         if (steps != 0 && !fit(0, tabs.size() - 1)) {
             isScrolled = true;
-            firstWanted = firstShown + steps;
+            firstWanted = (pinsFirst ? Math.max(1, firstShown) : firstShown) + steps;
             arrange();
         }
         scrolledPixels %= SCROLL_STEP_PIXELS;
@@ -76,13 +82,15 @@ public final class WholeTabs {
 
     private void arrange() {
         firstShown = tabs.isEmpty() ? 0 : findFirst();
+        boolean showsPinned = firstShown > 0 && pinsFirst && fit(firstShown, firstShown);
         double x = 0;
         for (int index = 0; index < tabs.size(); index++) {
-            boolean isShown = index == firstShown || (index > firstShown && isInside(x + width(index)));
+            boolean isPinned = index == 0 && showsPinned;
+            boolean isShown = isPinned || index == firstShown || (index > firstShown && isInside(x + width(index)));
             double outside = -clip.getLayoutBounds().getWidth() - width(index);
             Node tab = tabs.get(index);
             tab.setTranslateX((isShown ? x : outside) - tab.getLayoutX());
-            if (index >= firstShown) {
+            if (isPinned || index >= firstShown) {
                 x += width(index);
             }
         }
@@ -92,8 +100,12 @@ public final class WholeTabs {
         int last = tabs.size() - 1;
         int first = Math.clamp(firstWanted, 0, last);
         int selected = Math.min(selectedIndex.getValue().intValue(), last);
-        if (selected >= 0 && !isScrolled) {
+        if (selected >= (pinsFirst ? 1 : 0) && !isScrolled) {
             first = Math.clamp(first, firstThatFitsWith(selected), selected);
+        }
+        if (selected == 0 && !isScrolled && !fit(first, first)) {
+            // That tab would displace the pinned one.
+            first = 0;
         }
         // Leave no space after the last tab that an earlier one could use.
         return Math.min(first, firstThatFitsWith(last));
@@ -108,8 +120,9 @@ public final class WholeTabs {
     }
 
     private boolean fit(int first, int last) {
-        return isInside(
-                IntStream.rangeClosed(first, last).mapToDouble(this::width).sum());
+        double pinnedWidth = pinsFirst && first > 0 ? width(0) : 0;
+        return isInside(pinnedWidth
+                + IntStream.rangeClosed(first, last).mapToDouble(this::width).sum());
     }
 
     private boolean isInside(double x) {

@@ -83,7 +83,7 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
         all.setAccessibleText(texts.get("tabs.all"));
         all.setOnShowing(_ -> populateTabMenu());
         getChildren().addAll(Nodes.grow(strip), all);
-        WholeTabs.install(strip, selectedIndex);
+        WholeTabs.install(strip, selectedIndex, /* pinsFirst= */ false);
         strip.addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
         subscriptions.onChange(this::show, model.tabsProperty(), drafts);
     }

@@ -2,13 +2,18 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.tree.LineId;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import java.time.Duration;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Everyday tasks that continue after a restart of the app, with the mouse and the keyboard. */
 class NextMorningTasksTest extends EditorWindow {
@@ -70,6 +75,71 @@ class NextMorningTasksTest extends EditorWindow {
         driver.requireLive(ApiVersion.V3);
         assertThat(driver.dialogs()).isEmpty();
         assertThat(driver.isUsable("#read-only")).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(ApiVersion.class)
+    void seesOnlyOneProjectAlsoAfterARestartAndThenEverything(ApiVersion api) throws Throwable {
+        KitKeys keys = new KitKeys(kit, api);
+        cluster = keys.cluster();
+        keys.put("/teams/shop/limit", "10");
+        keys.put("/teams/blog/limit", "20");
+        openPage(api);
+        driver.reveal("/teams/shop");
+        driver.choose(AppCommand.FOCUS_TREE);
+        driver.press(KeyCode.CONTEXT_MENU);
+        driver.click("Show only this directory");
+        expectOnlyShop();
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        assertThat(driver.workspace().keys().selectedKeys()).isEmpty();
+        driver.press(KeyCode.DOWN);
+        driver.press(KeyCode.ENTER);
+
+        restart(() -> {});
+
+        driver.requireLive(api);
+        expectOnlyShop();
+        driver.expect("the key that was open", () -> driver.value().equals("10"));
+        driver.press(KeyCode.SHORTCUT, KeyCode.L);
+        driver.type("limit");
+        driver.expect("the project's key", () -> driver.count("#search-results .list-cell:filled") == 1);
+        driver.click("#show-all");
+        driver.expect("both keys", () -> driver.count("#search-results .list-cell:filled") == 2);
+        driver.click("#search-close");
+        driver.expect("everything", () -> hasLine("/teams/blog") && !driver.isUsable("#show-all"));
+        restart(() -> {});
+        driver.requireLive(api);
+        driver.expect("everything again", () -> hasLine("/teams/blog") && !driver.isUsable("#show-all"));
+    }
+
+    @Test
+    void theOnlyDirectoryRefillsAfterItsKeysWereDeleted() {
+        put("/teams/shop/limit", "10");
+        put("/teams/blog/limit", "20");
+        connect();
+        driver.reveal("/teams/shop");
+        driver.choose(AppCommand.SHOW_ONLY);
+        cluster.delete("/teams/shop/limit");
+        driver.expect("an empty directory", () -> driver.shows("Empty") && driver.isUsable("#show-all"));
+
+        put("/teams/shop/limit", "11");
+
+        expectOnlyShop();
+        driver.reveal("/teams/blog");
+        expectOnlyShop();
+        assertThat(driver.workspace().keys().selectedKeys())
+                .as("a directory without a row")
+                .isEmpty();
+    }
+
+    private boolean hasLine(String path) {
+        return driver.workspace().keys().linesProperty().get().indexOf(LineId.of(TreePath.of(path))) >= 0;
+    }
+
+    private void expectOnlyShop() {
+        driver.expect(
+                "only the project",
+                () -> driver.shows("Only /teams/shop") && hasLine("/teams/shop/limit") && !hasLine("/teams/blog"));
     }
 
     private void connect(String name, TestCluster target, Runnable fillIn) {

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
+import javafx.event.EventType;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.ListCell;
@@ -50,6 +51,8 @@ class SelectionModelTest extends KitWindow {
         CLICK,
         CLICK_TABLE,
         CTRL_CLICK,
+        CANCELLED_DRAG,
+        SHOW_ONLY,
         SEARCH,
         SORT,
         COLLAPSE,
@@ -99,6 +102,9 @@ class SelectionModelTest extends KitWindow {
             case CLICK -> click(ROWS, false);
             case CLICK_TABLE -> click(".child-row", false);
             case CTRL_CLICK -> click(ROWS, true);
+            case CANCELLED_DRAG ->
+                send(".key-cell", false, List.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_DRAGGED));
+            case SHOW_ONLY -> driver.robot().interact(() -> driver.workspace().run(AppCommand.SHOW_ONLY));
             case SEARCH -> {
                 if (isSearching()) {
                     driver.click("#search-close");
@@ -160,13 +166,14 @@ class SelectionModelTest extends KitWindow {
 
     private void check() {
         List<String> highlighted = shown(ROWS).stream()
-                .filter(row -> row.getPseudoClassStates().contains(PseudoClass.getPseudoClass("selected")))
+                .filter(SelectionModelTest::isSelected)
                 .map(row -> name(row))
                 .distinct()
                 .sorted()
                 .toList();
         List<String> expected = highlighted.isEmpty() ? keyInEditor() : highlighted;
         assertThat(targets()).as("the targets after %s", trace).isEqualTo(expected);
+        checkTabAndEditor(expected);
         assertThat(highlighted)
                 .as("the directories after %s", trace)
                 .filteredOn(name -> name.startsWith("dir"))
@@ -179,6 +186,27 @@ class SelectionModelTest extends KitWindow {
         } else if (expected.stream().allMatch(name -> name.startsWith("key"))) {
             checkNextDialog(expected);
         }
+    }
+
+    /** The selected tab names what is shown below it. A key in the editor is among the targets of Delete. */
+    private void checkTabAndEditor(List<String> targets) {
+        List<String> tab = shown(".key-tab").stream()
+                .filter(SelectionModelTest::isSelected)
+                .map(handle -> name(((Text) handle.lookup(".key-tab-title").lookup(".text")).getText()))
+                .toList();
+        List<String> breadcrumb = shown(".breadcrumb-part").stream()
+                .filter(part -> part.getPseudoClassStates().contains(PseudoClass.getPseudoClass("last")))
+                .map(part -> name(part))
+                .toList();
+        assertThat(tab).as("the tab after %s", trace).containsAll(breadcrumb);
+        if (!keyInEditor().isEmpty()) {
+            assertThat(tab).as("the editor after %s", trace).isEqualTo(keyInEditor());
+            assertThat(targets).as("the editor's key after %s", trace).containsAll(tab);
+        }
+    }
+
+    private static boolean isSelected(Node node) {
+        return node.getPseudoClassStates().contains(PseudoClass.getPseudoClass("selected"));
     }
 
     private List<String> keyInEditor() {
@@ -218,6 +246,10 @@ class SelectionModelTest extends KitWindow {
     }
 
     private void click(String query, boolean isToggle) {
+        send(query, isToggle, List.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED, MouseEvent.MOUSE_CLICKED));
+    }
+
+    private void send(String query, boolean isToggle, List<EventType<MouseEvent>> types) {
         pick(shown(query).stream().filter(row -> !name(row).isEmpty()).toList()).ifPresent(row -> {
             trace.add(name(row));
             chosen.add(name(row));
@@ -225,8 +257,7 @@ class SelectionModelTest extends KitWindow {
             // time.
             driver.robot().interact(() -> {
                 Point2D at = row.localToScene(100, 10);
-                for (var type :
-                        List.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED, MouseEvent.MOUSE_CLICKED)) {
+                for (var type : types) {
                     row.fireEvent(new MouseEvent(
                             type,
                             at.getX(),

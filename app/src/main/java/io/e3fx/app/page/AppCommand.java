@@ -123,6 +123,8 @@ public record AppCommand(
             "copyCommand", Place.PAGE, Needs.of(LIVE, CURRENT_REVISION, KEYS_SHOWN, SELECTED_PATH, LOADED_KEY));
     public static final AppCommand GO_TO =
             new AppCommand("goTo", Icon.SEARCH, "Shortcut+L", Place.PAGE, Needs.NO_DIALOG);
+    public static final AppCommand SHOW_ONLY =
+            new AppCommand("showOnly", Icon.FILTER, Place.PAGE, Needs.of(KEYS_SHOWN)).asToggle();
     public static final AppCommand FIND =
             new AppCommand("find", Icon.SEARCH, "Shortcut+F", Place.PAGE, Needs.of(LOADED_EDITOR));
     public static final AppCommand REPLACE =

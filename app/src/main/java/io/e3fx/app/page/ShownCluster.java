@@ -175,14 +175,17 @@ public interface ShownCluster {
 
     /** The directory whose table is displayed, or that of the displayed key. It need not be selected. */
     default TreePath displayedDirectory() {
-        TreePath path = keys().shownProperty().get().orElse(keys().top());
+        TreePath path =
+                keys().shownProperty().get().orElse(keys().viewTopProperty().get());
         return isDirectory(path) ? path : path.parent();
     }
 
     /** The selected directory, or the parent of the selected key. */
     default TreePath selectedDirectory() {
-        TreePath path =
-                keys().selectedProperty().get().or(keys().shownProperty()::get).orElse(keys().top());
+        TreePath path = keys().selectedProperty()
+                .get()
+                .or(keys().shownProperty()::get)
+                .orElse(keys().viewTopProperty().get());
         return isDirectory(path) ? path : path.parent();
     }
 }

@@ -206,7 +206,7 @@ final class MenuModel {
     private Menu goMenu() {
         return menu(
                 "go",
-                items(AppCommand.BACK, AppCommand.FORWARD, AppCommand.GO_TO),
+                items(AppCommand.BACK, AppCommand.FORWARD, AppCommand.GO_TO, AppCommand.SHOW_ONLY),
                 Stream.concat(items(AppCommand.KEYS_PAGE, AppCommand.CLUSTER_PAGE).stream(), items(Place.RAIL).stream())
                         .toList(),
                 items(AppCommand.OPEN_IN_TAB, AppCommand.NEXT_TAB, AppCommand.PREVIOUS_TAB),

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
@@ -33,7 +34,6 @@ import javafx.scene.layout.VBox;
 /** The Find field, its menu of options, and a removable chip for each option that is set. */
 final class SearchForm extends VBox {
     private final Texts texts;
-    private final TreePath top;
     private final Consumer<Trigger> changed;
     private final CustomTextField queryField = new CustomTextField();
     private final MenuButton options = new MenuButton("", new IconView(Icon.FILTER));
@@ -47,6 +47,7 @@ final class SearchForm extends VBox {
     private final Property<SearchInput.Size> size;
     private final Property<SearchInput.Change> change;
     private final Property<Hit.Order> order;
+    private TreePath top;
     private boolean isResetting;
 
     SearchForm(Texts texts, TreePath top, Consumer<Trigger> changed) {
@@ -63,7 +64,7 @@ final class SearchForm extends VBox {
         options.getStyleClass().addAll(Styles.FLAT, Styles.BUTTON_ICON, Tweaks.NO_ARROW);
         options.setMinWidth(USE_PREF_SIZE);
         directory = new SimpleObjectProperty<>(top);
-        chip("directory", directory, key -> texts.get("search.below", key.toString()));
+        chip("directory", directory, () -> this.top, key -> texts.get("search.below", key.toString()));
         matchesCase = caseToggle();
         isRegex = regexToggle();
         place = choice("place", Query.Place.values());
@@ -97,6 +98,13 @@ final class SearchForm extends VBox {
                 isRegex.getValue() ? TimedPattern.Kind.EXPRESSION : TimedPattern.Kind.WORDS,
                 place.getValue(),
                 new SearchInput.Choices(lifetime.getValue(), size.getValue(), change.getValue()));
+    }
+
+    /** Sets the directory that is searched unless the user selects another, and searches there. */
+    void setTop(TreePath next) {
+        top = next;
+        directory.set(next);
+        chips.getChildren().removeIf(chip -> "search-directory".equals(chip.getId()));
     }
 
     /** Restricts the search to this directory and focuses the field. */
@@ -190,13 +198,17 @@ final class SearchForm extends VBox {
 
     private <T> Button chip(String name, Property<T> option, Function<T, String> text) {
         T initial = option.getValue();
-        resets.add(() -> option.setValue(initial));
+        return chip(name, option, () -> initial, text);
+    }
+
+    private <T> Button chip(String name, Property<T> option, Supplier<T> initial, Function<T, String> text) {
+        resets.add(() -> option.setValue(initial.get()));
         Button chip = Nodes.button(
                 Icon.CLOSE,
                 "",
                 () -> {
                     queryField.requestFocus();
-                    option.setValue(initial);
+                    option.setValue(initial.get());
                 },
                 Styles.SMALL);
         chip.setId("search-" + name);
@@ -205,7 +217,7 @@ final class SearchForm extends VBox {
             chip.setText(text.apply(now));
             chip.setAccessibleText(texts.get("search.remove", chip.getText()));
             chips.getChildren().remove(chip);
-            if (!now.equals(initial)) {
+            if (!now.equals(initial.get())) {
                 chips.getChildren().add(chip);
             }
         });

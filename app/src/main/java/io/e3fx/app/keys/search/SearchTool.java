@@ -95,7 +95,7 @@ public final class SearchTool {
                 page.context().choices()::encryption,
                 separator,
                 page.context().background());
-        form = new SearchForm(page.context().texts(), keys.top(), this::search);
+        form = new SearchForm(page.context().texts(), viewTop(), this::search);
         view = new SearchView(page, model, form, commands, operations, this::open);
         status = new SearchStatus(page, model, form, bookmarkButton());
         view.setTop(status);
@@ -126,9 +126,10 @@ public final class SearchTool {
             model.forgetNames();
             search(Trigger.TYPING);
         }));
+        page.scope().add(keys.viewTopProperty().subscribe((_, top) -> form.setTop(top)));
         page.scope().add(model::close);
         page.scope().onChange(this::noteShownDirectory, cluster.editor().stateProperty(), keys.selectionProperty());
-        commands.on(OPEN, () -> form.prompt(keys.top()))
+        commands.on(OPEN, () -> form.prompt(viewTop()))
                 .on(AppCommand.GO_TO, this::goTo)
                 .on(BELOW, () -> form.prompt(cluster.selectedDirectory()))
                 .on(EXPIRING, form::searchExpiring)
@@ -206,6 +207,10 @@ public final class SearchTool {
         }
     }
 
+    private TreePath viewTop() {
+        return keys.viewTopProperty().get();
+    }
+
     private Node bookmarkButton() {
         Button button = Nodes.button(Icon.STAR, "", () -> pathToMark().ifPresent(this::mark), Styles.SMALL);
         button.setId("search-bookmark");
@@ -236,7 +241,7 @@ public final class SearchTool {
 
     private void goTo() {
         awaited.set(Awaited.NOTHING);
-        form.prompt(keys.top());
+        form.prompt(viewTop());
         if (form.input().isEmpty() && !bookmarks.pathsProperty().get().isEmpty()) {
             showBookmarks();
         }
@@ -388,7 +393,8 @@ public final class SearchTool {
         leave();
     }
 
-    private void leave() {
+    /** Ends the search, and returns to the tree. */
+    public void leave() {
         form.reset();
         commands.run(AppCommand.FOCUS_TREE);
     }

@@ -20,24 +20,22 @@ public final class RestoredTabs {
     private final KeyTabsViewModel tabs;
     private final KeyAccess access;
     private final Background background;
-    private final TreePath first;
     private Subscription remembering = Subscription.EMPTY;
     private boolean isClosed;
 
-    /**
-     * Creates an instance without opening any tabs.
-     *
-     * @param first the path shown when a cluster is opened for the first time
-     */
-    public RestoredTabs(KeyTabsViewModel tabs, KeyAccess access, Background background, TreePath first) {
-        this.first = first;
+    /** Creates an instance without opening any tabs. */
+    public RestoredTabs(KeyTabsViewModel tabs, KeyAccess access, Background background) {
         this.tabs = tabs;
         this.access = access;
         this.background = background;
     }
 
-    /** Reopens the saved tabs. From then on, passes the pinned tabs to {@code remember} whenever the tabs change. */
-    public void open(OpenTabs before, Consumer<OpenTabs> remember) {
+    /**
+     * Reopens the saved tabs. From then on, passes the pinned tabs to {@code remember} whenever the tabs change.
+     *
+     * @param first the path that is shown until then
+     */
+    public void open(OpenTabs before, TreePath first, Consumer<OpenTabs> remember) {
         Consumer<OpenTabs> reopen = remaining -> {
             if (isClosed) {
                 return;

@@ -5,16 +5,18 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
  * How the user has left the tree and the tables of one cluster. Immutable.
  *
  * @param fields the JSON fields that are columns, by directory, the most recently changed last
+ * @param only the directory to which the user has limited the tree
  */
-public record Browsing(List<TreePath> expanded, Map<TreePath, List<String>> fields) {
+public record Browsing(List<TreePath> expanded, Map<TreePath, List<String>> fields, Optional<TreePath> only) {
 
-    public static final Browsing NONE = new Browsing(List.of(), Map.of());
+    public static final Browsing NONE = new Browsing(List.of(), Map.of(), Optional.empty());
 
     /** Each restored directory costs a listing when the cluster is opened. */
     static final int MAX_EXPANDED = 50;
@@ -37,12 +39,16 @@ public record Browsing(List<TreePath> expanded, Map<TreePath, List<String>> fiel
     }
 
     public Browsing withExpanded(List<TreePath> directories) {
-        return new Browsing(directories, fields);
+        return new Browsing(directories, fields, only);
+    }
+
+    public Browsing withOnly(Optional<TreePath> directory) {
+        return new Browsing(expanded, fields, directory);
     }
 
     Browsing withFields(TreePath directory, List<String> names) {
         SequencedMap<TreePath, List<String>> next = new LinkedHashMap<>(fields);
         next.putLast(directory, names);
-        return new Browsing(expanded, next);
+        return new Browsing(expanded, next, only);
     }
 }

@@ -57,14 +57,15 @@ final class ExpandedDirectories {
     }
 
     /**
-     * Collapses each expanded subdirectory that is missing from {@code children}. Hidden v2 directories stay expanded,
-     * because listings omit them even if they exist.
+     * Collapses each expanded subdirectory that is missing from {@code children}.
+     *
+     * @param stays selects those that stay expanded anyway, such as hidden v2 directories, which listings omit
      */
-    void collapseMissing(TreePath directory, Children children, Predicate<TreePath> isHidden) {
+    void collapseMissing(TreePath directory, Children children, Predicate<TreePath> stays) {
         for (TreePath child : expandedChildren(directory)) {
             boolean isPresent =
                     children.find(child).filter(TreeEntry::isDirectory).isPresent();
-            if (!isPresent && !isHidden.test(child)) {
+            if (!isPresent && !stays.test(child)) {
                 collapse(child);
                 collapseDescendants(child);
             }

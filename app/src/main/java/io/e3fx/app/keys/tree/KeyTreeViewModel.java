@@ -45,6 +45,7 @@ public final class KeyTreeViewModel {
     private static final Duration PREVIEW_PAUSE = Duration.ofMillis(80);
 
     private final TreePath top;
+    private final ReadOnlyObjectWrapper<TreePath> viewTop;
 
     private final AtomicReference<KeyAccess> source;
     private final DirectoryCounts counts;
@@ -79,7 +80,7 @@ public final class KeyTreeViewModel {
     /**
      * Creates a tree with nothing loaded.
      *
-     * @param top the root of the displayed subtree
+     * @param top the start directory
      * @param hiddenPrefix if present, listings and watches omit the names that begin with it
      */
     public KeyTreeViewModel(
@@ -90,13 +91,16 @@ public final class KeyTreeViewModel {
             Function<EtcdException, String> failureMessages) {
         tree = new ReadOnlyObjectWrapper<>(KeyTree.empty(hiddenPrefix));
         this.top = top;
+        viewTop = new ReadOnlyObjectWrapper<>(top);
 
         source = new AtomicReference<>(access);
-        selection = new TreeSelection(top, access.revisions().isPresent(), tree::get, lines::get, () -> isCovered);
+        selection =
+                new TreeSelection(viewTop::get, access.revisions().isPresent(), tree::get, lines::get, () -> isCovered);
         tree.subscribe(selection::treeChanged);
         valueListeners.add(new ValueListener(selection::accept, () -> {}));
         loader = new TreeLoader(
                 top,
+                viewTop::get,
                 tree,
                 source::get,
                 background,
@@ -114,8 +118,33 @@ public final class KeyTreeViewModel {
         counts = new DirectoryCounts(top, source::get, background, this::currentTree, previews, loader::lacksFirstRows);
     }
 
+    /** The connection's start directory, which the watch covers. */
     public TreePath top() {
         return top;
+    }
+
+    /** The directory in the tree's first line: {@link #top}, unless the user wants to see only a part of it. */
+    public ReadOnlyObjectProperty<TreePath> viewTopProperty() {
+        return viewTop.getReadOnlyProperty();
+    }
+
+    /**
+     * Puts a directory in the first line, or {@link #top} to show everything. Rows that the tree no longer has are
+     * deselected. A directory outside the start directory is ignored.
+     */
+    public void showOnly(TreePath directory) {
+        if (directory.equals(viewTop.get()) || !directory.isAtOrBelow(top)) {
+            return;
+        }
+        viewTop.set(directory);
+        openAncestors(directory);
+        open(directory);
+        showLines();
+        display(shownProperty().get().filter(this::isInView).orElse(directory));
+    }
+
+    private boolean isInView(TreePath path) {
+        return path.isAtOrBelow(viewTop.get());
     }
 
     public ReadOnlyObjectProperty<KeyTree> treeProperty() {
@@ -171,7 +200,7 @@ public final class KeyTreeViewModel {
 
     /** Whether the path is a directory, according to the entries loaded so far. */
     public boolean isDirectory(TreePath path) {
-        return path.equals(top) || entry(path).map(TreeEntry::isDirectory).orElse(false);
+        return path.equals(top) || entry(path).map(TreeEntry::isDirectory).orElseGet(() -> path.equals(viewTop.get()));
     }
 
     /** The directory at this path; absent if it does not exist or is not known yet. */
@@ -194,6 +223,11 @@ public final class KeyTreeViewModel {
      * watch does not report them.
      */
     public void reveal(TreePath key) {
+        if (key.isAtOrBelow(top) && !isInView(key)) {
+            // A directory that has no line would be selected invisibly.
+            display(key);
+            return;
+        }
         openAncestors(key);
         select(Optional.of(key));
     }
@@ -381,7 +415,7 @@ public final class KeyTreeViewModel {
         if (isNarrowed && !isHidden) {
             List<TreeEntry> rows = previews.visible();
             Stream<TreePath> shown = Stream.concat(
-                    Stream.concat(Stream.of(top), shownProperty().get().stream()),
+                    Stream.concat(Stream.of(top, viewTop.get()).distinct(), shownProperty().get().stream()),
                     rows.stream().map(TreeEntry::key).filter(this::isOpen));
             poll.start(shown.toList(), rows);
             loader.loadUnlessStopped(top);
@@ -423,6 +457,11 @@ public final class KeyTreeViewModel {
             step.directories().forEach(this::closeGone);
             changed(step.directories(), step.keys());
             loader.loadUnlessStopped(top);
+            if (events.stream()
+                    .anyMatch(
+                            event -> !event.isDelete() && isInView(event.node().path()))) {
+                loader.loadUnlessStopped(viewTop.get());
+            }
         }
     }
 
@@ -465,7 +504,7 @@ public final class KeyTreeViewModel {
         expanded.collapseMissing(
                 directory,
                 tree.get().directory(directory).map(KeyTree.Directory::children).orElse(Children.none()),
-                tree.get()::isHidden);
+                child -> tree.get().isHidden(child) || viewTop.get().isAtOrBelow(child));
     }
 
     private void listed(TreePath directory) {
@@ -489,8 +528,8 @@ public final class KeyTreeViewModel {
             visiblyExpanded.set(open);
         }
         lines.set(TreeLines.of(
-                top,
-                expanded.isExpanded(top),
+                viewTop.get(),
+                expanded.isExpanded(viewTop.get()),
                 directory -> loader.contents(directory, marks),
                 expanded::expandedChildren));
     }

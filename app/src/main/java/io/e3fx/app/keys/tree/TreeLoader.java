@@ -25,6 +25,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
  */
 public final class TreeLoader {
     private final TreePath top;
+    private final Supplier<TreePath> viewTop;
     private final ObjectProperty<KeyTree> tree;
     private final Function<EtcdException, String> failureMessages;
     private final Consumer<TreePath> onListed;
@@ -40,6 +41,7 @@ public final class TreeLoader {
 
     TreeLoader(
             TreePath top,
+            Supplier<TreePath> viewTop,
             ObjectProperty<KeyTree> tree,
             Supplier<KeyAccess> source,
             Background background,
@@ -47,6 +49,7 @@ public final class TreeLoader {
             Consumer<TreePath> onListed,
             Consumer<Set<TreePath>> onChanged) {
         this.top = top;
+        this.viewTop = viewTop;
         this.tree = tree;
         this.failureMessages = failureMessages;
         this.onListed = onListed;
@@ -129,6 +132,7 @@ public final class TreeLoader {
         Set<TreePath> directories = new HashSet<>(placeholders.keySet());
         directories.addAll(tree.get().loadedDirectories());
         directories.add(top);
+        directories.add(viewTop.get());
         placeholders.clear();
         loads.enqueueLast(directories);
         onChanged.accept(directories);
@@ -212,7 +216,7 @@ public final class TreeLoader {
      */
     private TreeRow unloadedPlaceholder(TreePath directory) {
         Optional<DirectoryLoads.Progress> progress = loads.progress(directory);
-        if (progress.isEmpty() && directory.equals(top)) {
+        if (progress.isEmpty() && (directory.equals(top) || directory.equals(viewTop.get()))) {
             return new TreeRow.Nothing(directory, TreeRow.Reason.EMPTY);
         }
         return new TreeRow.Loading(

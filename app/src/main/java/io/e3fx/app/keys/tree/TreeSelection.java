@@ -39,7 +39,7 @@ public final class TreeSelection {
 
     private record EarlierRows(Selection rows, Map<TreePath, Long> seen) {}
 
-    private final TreePath top;
+    private final Supplier<TreePath> top;
     private final boolean isFlat;
     private final Supplier<KeyTree> tree;
     private final Supplier<TreeLines> lines;
@@ -63,7 +63,7 @@ public final class TreeSelection {
     private final SequencedMap<TreePath, EarlierRows> earlierRows = new LinkedHashMap<>();
 
     TreeSelection(
-            TreePath top,
+            Supplier<TreePath> top,
             boolean isFlat,
             Supplier<KeyTree> tree,
             Supplier<TreeLines> lines,
@@ -241,7 +241,7 @@ public final class TreeSelection {
                 || now.loadedDirectories().isEmpty();
         boolean isGone =
                 before.entry(path).isPresent() || now.directory(path.parent()).isPresent();
-        return path.equals(top) || isAwaited || !isGone;
+        return path.equals(top.get()) || isAwaited || !isGone;
     }
 
     private boolean isKey(TreePath path) {
@@ -305,9 +305,11 @@ public final class TreeSelection {
 
     /** Selects a visible line. For a placeholder row, only moves the cursor. */
     public void selectLine(LineId id, SelectMode how) {
-        // The table is about to be replaced, so only those of its rows stay that the tree shows too.
-        Selection before = isInTable() && how == SelectMode.TOGGLE
-                ? chosen.rows().retaining(path -> lines.get().indexOf(LineId.of(path)) >= 0)
+        // The table or the open key is about to be replaced, so only those rows stay that the tree shows too.
+        Selection before = how == SelectMode.TOGGLE
+                ? chosen.rows()
+                        .retaining(path ->
+                                isInTable() ? lines.get().indexOf(LineId.of(path)) >= 0 : path.isAtOrBelow(top.get()))
                 : chosen.rows();
         Selection next = switch (how) {
             case EXTEND -> before.extendedTo(id, lines.get());
@@ -390,8 +392,9 @@ public final class TreeSelection {
         selection
                 .get()
                 .cursor()
-                .filter(cursor -> !cursor.isPlaceholder() && !cursor.key().equals(top))
+                .filter(cursor -> !cursor.isPlaceholder() && !cursor.key().equals(top.get()))
                 .map(cursor -> cursor.key().parent())
+                .filter(directory -> directory.isAtOrBelow(top.get()))
                 .flatMap(tree.get()::listed)
                 .ifPresent(children -> choose(chosen.with(chosen.rows().allOf(children))));
     }

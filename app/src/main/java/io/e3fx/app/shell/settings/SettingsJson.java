@@ -218,7 +218,10 @@ final class SettingsJson {
         return JsonObject.EMPTY
                 .with("cluster", clusterId)
                 .with("expanded", keys(browsing.expanded()))
-                .with("columns", columns);
+                .with("columns", columns)
+                // Needs no new format: if an older release drops it, the tree shows everything.
+                .with("only", browsing.only().map(SettingsJson::json))
+                .withoutNulls();
     }
 
     private static Map<String, Browsing> browsing(JsonObject json) {
@@ -232,7 +235,10 @@ final class SettingsJson {
                             each.objects("expanded").stream()
                                     .map(SettingsJson::key)
                                     .toList(),
-                            fields));
+                            fields,
+                            each.fields().containsKey("only")
+                                    ? Optional.of(key(each.object("only")))
+                                    : Optional.empty()));
         }
         return all;
     }

@@ -1,13 +1,17 @@
 package io.e3fx.app.shell.workspace;
 
+import static java.util.function.Predicate.not;
+
 import io.e3fx.app.keys.tabs.RestoredDrafts;
 import io.e3fx.app.keys.tabs.RestoredTabs;
 import io.e3fx.app.keys.tree.Browsing;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.shell.settings.KnownClusters;
 import io.e3fx.app.shell.settings.SettingsStore;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.ObjectProperty;
 import javafx.util.Subscription;
@@ -31,17 +35,17 @@ final class ClusterIdentification {
     static Subscription restore(Page page, Banners banners, ClusterViewModel cluster, SettingsStore settingsStore) {
         RestoredDrafts drafts = new RestoredDrafts(page, banners);
         RestoredTabs keys = new RestoredTabs(
-                cluster.tabs(),
-                cluster.access(),
-                page.context().background(),
-                cluster.keys().top());
+                cluster.tabs(), cluster.access(), page.context().background());
         ClusterIdentification identification = new ClusterIdentification(cluster, storageId -> {
             String clusterId = cluster.session().clusterId().orElse(storageId);
             drafts.open(storageId, clusterId);
             String id = settingsStore.claimId(clusterId, cluster.session().access());
             openMarks(id, cluster, settingsStore);
             page.scope().add(openBrowsing(id, cluster, settingsStore));
-            keys.open(settingsStore.tabs(id), now -> settingsStore.rememberTabs(id, now));
+            keys.open(
+                    settingsStore.tabs(id),
+                    cluster.keys().viewTopProperty().get(),
+                    now -> settingsStore.rememberTabs(id, now));
         });
         return cluster.statusProperty()
                 .subscribe(identification::changed)
@@ -53,10 +57,14 @@ final class ClusterIdentification {
     private static Subscription openBrowsing(String id, ClusterViewModel cluster, SettingsStore settingsStore) {
         ObjectProperty<Browsing> browsing = cluster.browsingProperty();
         browsing.set(settingsStore.browsing(id));
-        cluster.keys().restoreExpanded(browsing.get().expanded());
+        KeyTreeViewModel keys = cluster.keys();
+        keys.restoreExpanded(browsing.get().expanded());
+        browsing.get().only().ifPresent(keys::showOnly);
         return browsing.subscribe((_, now) -> settingsStore.rememberBrowsing(id, now))
-                .and(cluster.keys()
-                        .expandedProperty()
+                .and(keys.viewTopProperty()
+                        .subscribe((_, top) -> browsing.set(
+                                browsing.get().withOnly(Optional.of(top).filter(not(keys.top()::equals))))))
+                .and(keys.expandedProperty()
                         .subscribe((_, open) -> browsing.set(browsing.get().withExpanded(open))));
     }
 

@@ -84,7 +84,7 @@ final class KeyMenus {
                                 onDirectory("tree.menu.openAll", cluster.keys()::openLoaded),
                                 onDirectory("tree.menu.closeAll", cluster.keys()::closeAll))));
         return List.of(
-                List.of(create(), item(SearchTool.BELOW)),
+                List.of(create(), item(SearchTool.BELOW), item(AppCommand.SHOW_ONLY)),
                 clipboard(List.of(copyAs)),
                 transfers(),
                 List.of(item(AppCommand.COMPARE_WITH), item(AppCommand.EXPORT), importHere),

@@ -102,7 +102,8 @@ final class TreePane extends BorderPane implements AutoCloseable {
                 newKey,
                 newDirectory,
                 button(Icon.REFRESH, "tree.refresh", AppCommand.REFRESH));
-        VBox head = Nodes.column("tree-head", title, search.field());
+        Node only = new OnlyDirectoryBar(cluster, commands, search, texts, subscriptions);
+        VBox head = Nodes.column("tree-head", title, only, search.field());
         setTop(head);
         search.results().visibleProperty().subscribe(isFinding -> setCenter(isFinding ? search.results() : tree));
         selectionCount.setMaxWidth(Double.MAX_VALUE);

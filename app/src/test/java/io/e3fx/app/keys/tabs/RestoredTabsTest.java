@@ -22,8 +22,8 @@ class RestoredTabsTest {
 
     private final KitKeys access = new KitKeys(kit, ApiVersion.V3);
     private final KeyTabsViewModel tabs = new KeyTabsViewModel(Set::of);
-    private final RestoredTabs restored = new RestoredTabs(
-            tabs, access, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)), TreePath.ROOT);
+    private final RestoredTabs restored =
+            new RestoredTabs(tabs, access, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)));
     private OpenTabs remembered = OpenTabs.none();
 
     @BeforeEach
@@ -72,6 +72,7 @@ class RestoredTabsTest {
     private void open(List<String> paths, String shown) {
         restored.open(
                 new OpenTabs(paths.stream().map(TreePath::of).toList(), Optional.of(TreePath.of(shown))),
+                TreePath.ROOT,
                 now -> remembered = now);
     }
 }

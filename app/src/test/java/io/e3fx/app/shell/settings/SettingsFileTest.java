@@ -257,7 +257,9 @@ class SettingsFileTest {
                         Map.of(
                                 "id",
                                 new Browsing(
-                                        List.of(TreePath.of("/open")), Map.of(TreePath.ROOT, List.of("a.b", "c")))),
+                                        List.of(TreePath.of("/open")),
+                                        Map.of(TreePath.ROOT, List.of("a.b", "c")),
+                                        Optional.of(TreePath.of("/open")))),
                         ClusterPins.NONE.with(ORDERS.origin(), Optional.of("c1"))),
                 "open:1");
         SettingsFile file = new SettingsFile(folder.resolve("new"));

@@ -155,6 +155,19 @@ class FindArrivalWindowTest extends EditorWindow {
         driver.expect("Details below the value", this::isDetailsUncovered);
     }
 
+    @Test
+    void toastLeavesTheSyntaxErrorUncovered() {
+        put("/broken.json", "{\"a\": 1}");
+        focusKey("/broken.json");
+        driver.type("x");
+        driver.advance(Duration.ofMillis(500));
+        run(AppCommand.COPY_PATH);
+
+        driver.expect("the bar", () -> driver.isUsable(".problem-bar"));
+        assertThat(bounds(".toasts > .notification").intersects(bounds(".problem-bar")))
+                .isFalse();
+    }
+
     private boolean isDetailsUncovered() {
         Bounds toast = bounds(".toasts > .notification");
         return driver.isUsable(".details")

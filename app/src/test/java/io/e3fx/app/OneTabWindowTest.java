@@ -246,7 +246,7 @@ class OneTabWindowTest extends KitWindow {
         driver.click(".clusters > .tab-header-area .tab");
         put("/app/a/3", "v");
         kit.clock().advance(Duration.ofSeconds(10));
-        driver.expect("no recount in the background", () -> driver.shows("~5 keys"));
+        driver.expect("no recount in the background", () -> driver.shows("≈5 keys"));
         driver.click("#key-total");
         driver.expect("the recount", () -> driver.shows("5 keys"));
     }

@@ -61,7 +61,7 @@ class WorkingSpaceWindowTest extends KitWindow {
         driver.expect(
                 "space for the mark of an outdated count",
                 () -> total.getParent().getChildrenUnmodifiable().getFirst() instanceof Label reserved
-                        && reserved.getText().startsWith("~")
+                        && reserved.getText().startsWith("≈")
                         && total.getLayoutBounds().getWidth() == reserved.getWidth());
 
         driver.open("overview");

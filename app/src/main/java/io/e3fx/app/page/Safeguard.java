@@ -21,7 +21,6 @@ import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.tree.ExpiringKeys;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
-import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -196,7 +195,8 @@ public final class Safeguard {
             return text("ttl.question.lease", path, Lease.hexId(lease));
         }
         return ttl.toSeconds()
-                .map(time -> text("ttl.question.set", path, Durations.text(Duration.ofSeconds(time.seconds()))))
+                .map(time ->
+                        text("ttl.question.set", path, context.texts().duration(Duration.ofSeconds(time.seconds()))))
                 .orElseGet(() -> text("ttl.question.remove", path));
     }
 

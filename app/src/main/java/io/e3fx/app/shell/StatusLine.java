@@ -14,7 +14,6 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -167,8 +166,8 @@ final class StatusLine {
 
     private String age(ConnectionStatus status) {
         return status.since()
-                .map(since ->
-                        Durations.text(Duration.between(since, context.clock().instant())))
+                .map(since -> context.texts()
+                        .duration(Duration.between(since, context.clock().instant())))
                 .orElse("");
     }
 

@@ -21,6 +21,8 @@ public final class Texts implements Messages {
 
     private static final Pattern UNIT = Pattern.compile("[a-z]+");
 
+    private static final Pattern PLACEHOLDER = Pattern.compile("((?<=\\p{IsHan}) )?\\{(\\d)}( (?=\\p{IsHan}))?");
+
     private final ResourceBundle bundle;
     private final List<ResourceBundle> bundles;
     private final List<String> suffixes;
@@ -79,7 +81,32 @@ public final class Texts implements Messages {
         boolean isLiteral = arguments.length == 0 && bundle.containsKey(key);
         return isLiteral
                 ? pattern
-                : new MessageFormat(pattern, Locale.getDefault(Locale.Category.FORMAT)).format(arguments);
+                : new MessageFormat(
+                                isChinese() ? withoutStraySpaces(pattern, arguments) : pattern,
+                                Locale.getDefault(Locale.Category.FORMAT))
+                        .format(arguments);
+    }
+
+    /**
+     * Chinese sets off Latin text and digits with spaces, but not Chinese text. A path keeps its spaces, which show where
+     * it ends.
+     */
+    private static String withoutStraySpaces(String pattern, Object[] arguments) {
+        return PLACEHOLDER.matcher(pattern).replaceAll(found -> {
+            int index = Integer.parseInt(found.group(2));
+            if (index >= arguments.length
+                    || !(arguments[index] instanceof String text)
+                    || text.isEmpty()
+                    || text.contains("/")) {
+                return "$0";
+            }
+            return (isHan(text.codePointAt(0)) ? "" : "$1") + "{$2}"
+                    + (isHan(text.codePointBefore(text.length())) ? "" : "$3");
+        });
+    }
+
+    private static boolean isHan(int codePoint) {
+        return Character.UnicodeScript.of(codePoint) == Character.UnicodeScript.HAN;
     }
 
     /** Formats a duration for a sentence, with the units of the language. */

@@ -1,6 +1,5 @@
 package io.e3fx.app.ui;
 
-import io.e3fx.text.Durations;
 import java.time.Duration;
 
 /**
@@ -11,7 +10,7 @@ import java.time.Duration;
 public record TimeLeft(Duration remaining, Duration grantedTtl, boolean isRenewed) {
 
     public String text(Texts texts) {
-        String time = Durations.text(remaining);
+        String time = texts.duration(remaining);
         return isRenewed ? texts.get("leases.renewed", time) : time;
     }
 

@@ -274,7 +274,7 @@ class FormatsTest {
         Base64Content content = Base64Content.of("aGVsbG8g\n4pyTIQ==\n").orElseThrow();
         assertThat(content.text(StandardCharsets.UTF_8)).contains("hello \u2713!");
         assertThat(content.text(StandardCharsets.US_ASCII)).isEmpty();
-        assertThat(content.hex()).isEqualTo("00000000  68 65 6c 6c 6f 20 e2 9c 93 21                   hello ...!\n");
+        assertThat(content.hex()).isEqualTo("000000: 6865 6c6c 6f20 e29c 9321                 hello ...!\n");
         assertThat(Base64Content.of("not base64!")).isEmpty();
         assertThat(Base64Content.of("abc")).isEmpty();
     }

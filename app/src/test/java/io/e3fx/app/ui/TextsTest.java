@@ -46,6 +46,16 @@ class TextsTest {
     }
 
     @Test
+    void chineseSetsOffOnlyLatinNamesAndPaths() {
+        Texts chinese = new Texts(ResourceBundle.getBundle("io.e3fx.app.messages", Locale.forLanguageTag("zh-Hans")));
+
+        assertThat(chinese.get("keyspace.count.OUTDATED", 3, "生产")).isEqualTo("生产中约有 3 个键");
+        assertThat(chinese.get("keyspace.count.OUTDATED", 3, "v2")).isEqualTo("v2 中约有 3 个键");
+        assertThat(chinese.get("tree.only", "生产 1")).isEqualTo("仅显示生产 1");
+        assertThat(chinese.get("count.in", "3 个键", "/配置")).isEqualTo("/配置 中有 3 个键");
+    }
+
+    @Test
     void sharedTextWithoutArgumentsReadsAsInTheCommand() {
         Texts english = new Texts(ResourceBundle.getBundle("io.e3fx.app.messages", Locale.ROOT));
 

@@ -15,7 +15,6 @@ import io.e3fx.client.admin.ClientReport.Method;
 import io.e3fx.client.admin.ClientReport.Sample;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.icons.Icon;
-import io.e3fx.text.Durations;
 import io.e3fx.text.Sizes;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -114,7 +113,7 @@ final class ClientsView extends BorderPane {
                     .column("method", 150, Sample::method)
                     .column("duration", 100, sample -> ui.text("millis", sample.micros() / 1000.0))
                     .column("size", 95, sample -> Sizes.text(sample.bytes()))
-                    .column("age", 95, sample -> Durations.text(sample.age()))
+                    .column("age", 115, sample -> page.context().texts().duration(sample.age()))
                     .column("member", 95, Sample::member)
                     .column("error", 140, Sample::error)
                     .column("keys", 400, Sample::keys);

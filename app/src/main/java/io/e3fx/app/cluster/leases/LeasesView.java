@@ -19,7 +19,6 @@ import io.e3fx.client.lease.Lease;
 import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
-import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +80,10 @@ final class LeasesView extends BorderPane {
         if (isLive) {
             table.column("left", 200, this::timeLeft, this::drawTimeLeft).atLeast(190);
         }
-        table.column("granted", 130, id -> text(id, lease -> Durations.text(lease.grantedTtl())))
+        table.column(
+                        "granted",
+                        130,
+                        id -> text(id, lease -> page.context().texts().duration(lease.grantedTtl())))
                 .atLeast(120)
                 .hiddenBelow(isLive ? 690 : 500)
                 .column("keys", 70, id -> text(id, lease -> Texts.number(lease.keyCount())))
@@ -169,7 +171,7 @@ final class LeasesView extends BorderPane {
         typed.ifPresent(ttl -> page.gate()
                 .confirm(
                         Impact.NO_KEY,
-                        ui.text("grant.question", Durations.text(ttl)),
+                        ui.text("grant.question", page.context().texts().duration(ttl)),
                         () -> grant(ttl, ttlField, problem)));
     }
 

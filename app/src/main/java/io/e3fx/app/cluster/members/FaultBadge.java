@@ -5,7 +5,6 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.icons.Icon;
-import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +42,7 @@ final class FaultBadge extends HBox {
                     .map(fault -> texts.get(
                             fault.client().isPresent() ? "clientFault.countdown" : "fault.countdown",
                             describe(fault, members),
-                            Durations.text(Duration.between(now, fault.endsAt()))))
+                            texts.duration(Duration.between(now, fault.endsAt()))))
                     .collect(Collectors.joining("\n")));
         }
     }

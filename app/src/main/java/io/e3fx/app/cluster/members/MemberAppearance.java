@@ -6,7 +6,6 @@ import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.process.ProcessState;
-import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -83,7 +82,7 @@ public record MemberAppearance(Icon icon, String label, String styleClass) {
 
     private static String downLabel(ObservedMember member, Texts texts, Instant now) {
         return member.downSince()
-                .map(since -> texts.get("role.downSince", Durations.text(Duration.between(since, now))))
+                .map(since -> texts.get("role.downSince", texts.duration(Duration.between(since, now))))
                 .orElseGet(() -> texts.get("role.down"));
     }
 

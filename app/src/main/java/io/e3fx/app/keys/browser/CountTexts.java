@@ -8,7 +8,7 @@ public final class CountTexts {
 
     private CountTexts() {}
 
-    /** Formats the count without a unit, for example "3", "1,000+" or "~12". */
+    /** Formats the count without a unit, for example "3", "1,000+" or "≈12". */
     static String number(KeyCount count, Texts texts) {
         return texts.get("count." + count.precision(), count.keys());
     }

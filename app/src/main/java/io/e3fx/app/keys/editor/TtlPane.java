@@ -18,7 +18,6 @@ import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.tree.TtlRun.Notice;
-import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -93,9 +92,9 @@ public final class TtlPane extends VBox implements AutoCloseable {
         expiresRow = new PropertyLine(texts.get("details.expires"), expires);
         for (Duration step : STEPS) {
             Button button = Nodes.button(
-                    texts.get("ttl.more", Durations.text(step)), () -> model.extend(step, notice()), Styles.SMALL);
+                    texts.get("ttl.more", texts.duration(step)), () -> model.extend(step, notice()), Styles.SMALL);
             button.setId("ttl-more-" + step.toSeconds());
-            button.setTooltip(new Tooltip(texts.get("ttl.more.tooltip", Durations.text(step))));
+            button.setTooltip(new Tooltip(texts.get("ttl.more.tooltip", texts.duration(step))));
             steps.getChildren().add(button);
         }
         steps.getStyleClass().add("ttl-steps");
@@ -225,7 +224,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
         if (isStored && shown.get().expires()) {
             timeLeft.setText(shown.get()
                     .ttl()
-                    .map(ttl -> texts.get("snapshot.ttl", Durations.text(ttl)))
+                    .map(ttl -> texts.get("snapshot.ttl", texts.duration(ttl)))
                     .orElseGet(() -> texts.get("details.unknownTtl")));
             return;
         }
@@ -238,7 +237,7 @@ public final class TtlPane extends VBox implements AutoCloseable {
             return;
         }
         Optional<Duration> left = expiration.map(time -> Duration.between(clock.instant(), time));
-        timeLeft.setText(left.map(time -> time.isNegative() ? texts.get("details.expired") : Durations.text(time))
+        timeLeft.setText(left.map(time -> time.isNegative() ? texts.get("details.expired") : texts.duration(time))
                 .orElse(texts.get(shown.get().expires() ? "details.unknownTtl" : "details.permanent")));
         left.ifPresent(time -> timeBar.setProgress(
                 totalTtl.toMillis() <= 0 ? 0 : Math.max(0, (double) time.toMillis() / totalTtl.toMillis())));

@@ -31,7 +31,6 @@ import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.plan.OnExisting;
-import io.e3fx.text.Durations;
 import io.e3fx.text.Sizes;
 import java.util.Optional;
 import java.util.Set;
@@ -182,7 +181,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     }
 
     private String expiry(KeyEntry key) {
-        return key.ttl().map(Durations::text).orElseGet(() -> texts.get("details.lease"));
+        return key.ttl().map(texts::duration).orElseGet(() -> texts.get("details.lease"));
     }
 
     private String preview(Optional<KeyEntry> node, boolean showsTtl) {

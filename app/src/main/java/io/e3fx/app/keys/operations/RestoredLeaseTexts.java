@@ -3,7 +3,6 @@ package io.e3fx.app.keys.operations;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.keyspace.plan.RestoredLease;
-import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.util.List;
 
@@ -16,7 +15,7 @@ public final class RestoredLeaseTexts {
     public static String row(RestoredLease lease, Texts texts) {
         String written = lease.ttl()
                 .toSeconds()
-                .map(ttl -> texts.get("restore.lease.new", Durations.text(Duration.ofSeconds(ttl.seconds()))))
+                .map(ttl -> texts.get("restore.lease.new", texts.duration(Duration.ofSeconds(ttl.seconds()))))
                 .orElseGet(() ->
                         texts.get(lease.ttl() instanceof Ttl.OnLease ? "restore.lease.former" : "restore.lease.none"));
         if (lease.otherLease() != 0) {

@@ -15,7 +15,6 @@ import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.tree.TtlRun;
-import io.e3fx.text.Durations;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -331,8 +330,10 @@ final class SearchView extends BorderPane {
         return hasTtlFilter()
                 ? hit.expiration()
                         .filter(_ -> countsDown)
-                        .map(end -> Durations.text(
-                                Duration.between(page.context().clock().instant(), end)))
+                        .map(end -> page.context()
+                                .texts()
+                                .duration(
+                                        Duration.between(page.context().clock().instant(), end)))
                         .orElseGet(() -> page.text("details.lease"))
                 : "";
     }

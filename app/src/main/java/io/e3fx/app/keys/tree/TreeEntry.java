@@ -9,7 +9,6 @@ import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -102,7 +101,7 @@ public record TreeEntry(
     /** The remaining TTL as a row shows it; empty if there is none, or it is unknown. */
     public String ttlText(Instant now, Texts texts) {
         return timeLeft.map(left -> left.text(texts))
-                .or(() -> expiration.map(end -> Durations.text(Duration.between(now, end))))
+                .or(() -> expiration.map(end -> texts.duration(Duration.between(now, end))))
                 .orElse("");
     }
 

@@ -18,6 +18,7 @@ import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.LoggedEntry;
+import java.time.Duration;
 import java.util.Comparator;
 
 /** Localized descriptions of changes, tasks and failures. Immutable. */
@@ -187,6 +188,10 @@ public final class ChangeTexts {
             case KEY_DELETED, DIRECTORY_DELETED -> Icon.DELETE;
             case NO_RESPONSE -> Icon.WARNING;
         };
+    }
+
+    String duration(Duration duration) {
+        return texts.duration(duration);
     }
 
     String get(String name, Object... arguments) {

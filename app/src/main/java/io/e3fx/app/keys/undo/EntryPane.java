@@ -22,7 +22,6 @@ import io.e3fx.keyspace.run.RunSummary;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.LoggedEntry;
-import io.e3fx.text.Durations;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
@@ -254,7 +253,7 @@ public final class EntryPane extends VBox implements AutoCloseable {
                     ? texts.get("details.directory")
                     : texts.get("changes.index", Texts.number(there.modRevision()));
             return there.ttl()
-                    .map(ttl -> what + ", " + texts.get("changes.ttl", Durations.text(ttl)))
+                    .map(ttl -> what + ", " + texts.get("changes.ttl", texts.duration(ttl)))
                     .orElse(what);
         }
     }

@@ -11,7 +11,6 @@ import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.launcher.experiment.Experiment;
 import io.e3fx.launcher.experiment.ExperimentEvent;
-import io.e3fx.text.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +75,7 @@ final class ExperimentsView extends BorderPane {
         events.getStyleClass().add("experiment-events");
         events.setPrefHeight(0);
         events.setPlaceholder(placeholder);
-        hold = ui.choice("hold", HOLDS, Durations::text);
+        hold = ui.choice("hold", HOLDS, texts.texts()::duration);
         hold.valueProperty().subscribe((_, time) -> model.holdProperty().set(time));
         holdLabel = Nodes.label(texts.get("hold"));
         holdLabel.setLabelFor(hold);

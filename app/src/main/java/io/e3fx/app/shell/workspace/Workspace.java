@@ -297,9 +297,13 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return panes.banners();
     }
 
-    /** The pane in which toasts cover neither Details nor its button. The value is null if there are no details. */
+    /** The pane in which toasts cover no syntax error, Details or its button. The value is null if there are no details. */
     public ObservableValue<Node> toastArea() {
-        return center.hasDetailsProperty().map(hasDetails -> hasDetails ? center : null);
+        ObservableValue<Node> area = center.editor()
+                .showsValue()
+                .flatMap(showsValue -> showsValue ? center.editor().value().areaAboveProblems() : null)
+                .orElse(center);
+        return center.hasDetailsProperty().flatMap(hasDetails -> hasDetails ? area : null);
     }
 
     public CommandTable commands() {

@@ -124,8 +124,10 @@ final class FormatBar extends HBox implements AutoCloseable {
         // Disable the format menu while a Kubernetes object or protobuf message is shown as YAML, because the selected
         // format applies only to the stored text.
         boolean isDecoded = now.display() == Display.OBJECT || now.display() == Display.PROTOBUF;
-        format.setText(texts.get("format." + (isDecoded ? Format.YAML : now.format())));
-        format.setDisable(isDecoded);
+        boolean isBinary = !now.facts().bytes().isText()
+                && (now.display() == Display.BYTES || now.display().encoding().isPresent());
+        format.setText(texts.get(isBinary ? "format.binary" : "format." + (isDecoded ? Format.YAML : now.format())));
+        format.setDisable(isDecoded || isBinary);
 
         display.setText(texts.get("display." + now.display()));
 

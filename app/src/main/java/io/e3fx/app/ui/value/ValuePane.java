@@ -18,6 +18,7 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
@@ -31,6 +32,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     private final FormatBar formatBar;
     private final Finder finder;
     private final GoToLineBar goToBar;
+    private final ProblemBar problems;
     private final Subscriptions subscriptions = new Subscriptions();
 
     /** Creates an empty, read-only pane. */
@@ -45,7 +47,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         view.keys().setTextLoader(model::finishLoading);
         goToBar = new GoToLineBar(view, texts);
         formatBar = new FormatBar(model, context.choices().wrapsProperty(), texts, finder::find);
-        ProblemBar problems = new ProblemBar(model, context, this::jump, view::requestFocus);
+        problems = new ProblemBar(model, context, this::jump, view::requestFocus);
         getStyleClass().add("value-pane");
         VBox bars = new VBox();
         Nodes.addLazily(bars, formatBar, finder.bar(), goToBar);
@@ -90,6 +92,11 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     /** Gives the value its stored layout now, if that is still pending. */
     public void finishTyping() {
         model.layout().finishTyping();
+    }
+
+    /** The area above the bar for syntax errors and remarks; null while that bar is hidden. */
+    public ObservableValue<Node> areaAboveProblems() {
+        return problems.visibleProperty().map(isShown -> isShown ? view : null);
     }
 
     /** The charset in which the value is read and edited. */

@@ -169,7 +169,7 @@ class ValueViewModelTest {
         assertThat(state().failure()).contains(new ConversionFailure.InvalidText(StandardCharsets.US_ASCII));
         model.showAs(Display.DECODED_BYTES);
         settle();
-        assertThat(shown()).startsWith("00000000  67 72 c3 bc");
+        assertThat(shown()).startsWith("000000: 6772 c3bc");
         assertThat(model.valueProperty().get()).isEqualTo(Bytes.of(value));
         model.showAs(Display.AS_IS);
         assertThat(state().isEditable()).isTrue();
@@ -226,7 +226,7 @@ class ValueViewModelTest {
         model.show(TreePath.of("/a"), Bytes.of("{\"a\":2}"));
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
-        assertThat(shown()).contains("32 7d");
+        assertThat(shown()).contains("3a32 7d");
     }
 
     @Test
@@ -243,7 +243,7 @@ class ValueViewModelTest {
         model.show(TreePath.of("/a"), Bytes.parse("\"\\xff\\x00a\""));
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
-        assertThat(shown()).startsWith("00000000  ff 00 61 ").endsWith("..a\n");
+        assertThat(shown()).startsWith("000000: ff00 61 ").endsWith("..a\n");
         model.setEditable(true);
         assertThat(shown()).isEqualTo("ff 00 61");
         assertThat(state().isEditable()).isTrue();

@@ -209,10 +209,7 @@ final class KeyCell extends HBox {
                 ? Optional.of(model.previews().complete(node.entry()))
                 : Optional.empty();
         index = newIndex;
-        isSelected = now.isNode() && model.selectionProperty().get().contains(now.key());
-        isCursor = model.selectionProperty().get().cursor().equals(Optional.of(now.id()));
-        pseudoClassStateChanged(SELECTED, isSelected);
-        pseudoClassStateChanged(CURSOR, isCursor);
+        showSelection();
         pseudoClassStateChanged(CHANGED, has(Flag.CHANGED));
         pseudoClassStateChanged(DROP_TARGET, has(Flag.DROP_TARGET));
         double width = INDENT * now.depth();
@@ -233,6 +230,15 @@ final class KeyCell extends HBox {
         } else {
             showPlaceholder(now.row());
         }
+    }
+
+    void showSelection() {
+        shown.ifPresent(now -> {
+            isSelected = now.isNode() && model.selectionProperty().get().contains(now.key());
+            isCursor = model.selectionProperty().get().cursor().equals(Optional.of(now.id()));
+            pseudoClassStateChanged(SELECTED, isSelected);
+            pseudoClassStateChanged(CURSOR, isCursor);
+        });
     }
 
     private void showNode(TreeLine now, TreeRow.Node row, TreeEntry entry) {

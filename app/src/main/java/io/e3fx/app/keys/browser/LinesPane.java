@@ -48,6 +48,8 @@ public final class LinesPane extends LineFlow<KeyCell> {
     /** Scrolls the cursor's line into view as soon as that line exists. */
     void follow(Optional<LineId> cursor) {
         awaited = cursor;
+        // A frame is styled before it is laid out, so the highlight would otherwise lag one frame behind the editor.
+        cells().forEach(KeyCell::showSelection);
         refresh();
         notifyAccessibleAttributeChanged(AccessibleAttribute.FOCUS_ITEM);
     }

@@ -2,6 +2,7 @@ package io.e3fx.app.keys.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import io.e3fx.app.keys.tree.KeyNodes;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.TreeLine;
@@ -90,6 +91,20 @@ class LinesPaneTest {
         assertThat(selected()).containsExactly("/k000", "/k001", "/k002", "/k004");
         robot.clickOn("/k003");
         assertThat(selected()).containsExactly("/k003");
+    }
+
+    @Test
+    void highlightMovesBeforeTheNextFrameIsStyled(FxRobot robot) {
+        robot.push(KeyCode.DOWN);
+
+        List<Object> highlighted = FxExtension.onFx(() -> {
+            model.select(Optional.of(TreePath.of("/k002")));
+            return Stream.of("/k000", "/k002")
+                    .map(key -> cellOf(key).queryAccessibleAttribute(AccessibleAttribute.SELECTED))
+                    .toList();
+        });
+
+        assertThat(highlighted).containsExactly(false, true);
     }
 
     @Test

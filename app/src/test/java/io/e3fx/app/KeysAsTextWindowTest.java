@@ -32,9 +32,11 @@ class KeysAsTextWindowTest extends KitWindow {
         assertThat(clipboard()).isEqualTo("etcdctl put /shop/host db-west\netcdctl put /shop/note 'two words'");
 
         paste(clipboard().replace("west", "east")
-                + "\netcdctl del /shop/note\netcdctl --endpoints prod:2379 put port 1");
+                + "\netcdctl del /shop/note\netcdctl --endpoints prod:2379 put port 1\netcdctl put cert $C");
         driver.expect("the preview", () -> driver.shows("Create 1 key, update 1 key"));
-        assertThat(driver.showsPartly("line 3 (not a plain put: etcdctl del /shop/note)"))
+        assertThat(driver.showsPartly("1 other command is skipped: line 3 (not a plain put: etcdctl del /shop/note)"))
+                .isTrue();
+        assertThat(driver.showsPartly("2 puts are skipped: line 2 (line 3, which is skipped, may change"))
                 .isTrue();
         assertThat(driver.showsPartly("The commands name prod:2379")).isTrue();
         var dialog = driver.dialogs().getFirst();
@@ -47,6 +49,7 @@ class KeysAsTextWindowTest extends KitWindow {
         driver.expect(
                 "the reply",
                 () -> get("/shop/host").equals("db-east") && get("port").equals("1"));
+        driver.expect("the result", () -> driver.showsToast("2 puts were skipped, starting with line 2"));
 
         driver.choose(ChangesTool.UNDO);
         driver.expect(

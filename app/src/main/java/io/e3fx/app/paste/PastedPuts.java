@@ -1,5 +1,8 @@
 package io.e3fx.app.paste;
 
+import io.e3fx.app.paste.ScriptLines.Line;
+import io.e3fx.app.paste.Write.Keys;
+import io.e3fx.app.paste.Write.Reason;
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.formats.FileEntry;
 import io.e3fx.keyspace.formats.ImportSource;
@@ -8,37 +11,45 @@ import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.task.Messages;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
-/** Turns {@code etcdctl put} and {@code set} lines into the keys of an import. Nothing runs. Confined to one thread. */
+/**
+ * Turns {@code etcdctl put} and {@code set} lines into the keys of an import. A key is offered only with the value that
+ * the script leaves in it. Nothing runs. Confined to one thread.
+ */
 public final class PastedPuts {
 
     static final int MAX_LINES = 100_000;
     private static final int MAX_EXCERPT_CHARS = 60;
 
-    /** The options that do not change what is written. */
-    private static final Pattern SWITCH = Pattern.compile("--(prev-kv|debug|hex|no-sync|insecure-[a-z]+)(=.*)?|-w.+");
+    private record Put(Write.Stores stores, Line line, List<String> place) {}
 
-    private static final Pattern OPTION = Pattern.compile("(-w|--write-out|--[a-z-]*timeout|--keepalive-time)(=.*)?");
-
-    private record Put(FileEntry entry, int line) {}
+    /** @param isReplaced whether a later put is taken instead, so that nothing is missing */
+    private record Omission(Loss loss, boolean isReplaced, int line, String text) {}
 
     private final boolean isV2;
     private final TabAddresses addresses;
     private final Messages texts;
-    private final Map<Bytes, Put> puts = new LinkedHashMap<>();
-    private final Map<Integer, String> skipped = new TreeMap<>();
-    private final Set<String> elsewhere = new LinkedHashSet<>();
-    private boolean hasOtherApi;
-    private long expandedChars;
+    private final NavigableMap<String, Put> puts = new TreeMap<>();
+    private final List<Omission> omissions = new ArrayList<>();
+
+    /** For each target, the names in it that are not this tab's. */
+    private final Map<Write.Target, List<String>> places = new HashMap<>();
+
+    /** The keys that the script writes without naming another place. */
+    private final Set<String> ownKeys = new HashSet<>();
+
+    /** The other place whose puts are taken; empty if there is none, or if the script tells places apart. */
+    private List<String> takenPlace = List.of();
 
     private PastedPuts(boolean isV2, TabAddresses addresses, Messages texts) {
         this.isV2 = isV2;
@@ -46,122 +57,152 @@ public final class PastedPuts {
         this.texts = texts;
     }
 
-    /** Reads a script for a tab with v2 or v3 keys. The losses name each line that is skipped. */
+    /** Whether the start of the text has a put as a command, and does not merely mention one in a value. */
+    public static boolean isScript(String text) throws InvalidFileException {
+        String start = text.substring(0, Math.min(text.length(), MAX_LINES));
+        return start.contains("etcdctl")
+                && lines(start).stream()
+                        .flatMap(line -> line.found().writes().stream())
+                        .anyMatch(write -> write.isPut()
+                                && !write.isSkippedFor(Reason.DATA)
+                                && !write.isSkippedFor(Reason.WRAPPED));
+    }
+
+    /** Reads a script for a tab with v2 or v3 keys. The losses name each write that is skipped. */
     public static ImportSource.Parsed read(String text, boolean isV2, TabAddresses addresses, Messages texts)
             throws InvalidFileException {
+        List<Line> lines = lines(text);
+        PastedPuts reader = new PastedPuts(isV2, addresses, texts);
+        reader.choosePlace(lines);
+        for (Line line : lines) {
+            line.found().writes().forEach(write -> reader.apply(write, line));
+        }
+        for (Line line : lines) {
+            line.found().lateKeys().forEach(keys -> reader.withdraw(keys, line));
+        }
+        return reader.result(lines);
+    }
+
+    private static List<Line> lines(String text) throws InvalidFileException {
         if (text.length() > PastedScript.MAX_LENGTH || text.lines().count() > MAX_LINES) {
-            throw tooLong();
+            throw new InvalidFileException(InvalidFileException.Fault.LONG_SCRIPT, PastedScript.MAX_LENGTH, MAX_LINES);
         }
         if (text.contains(Word.MARK)) {
             throw new InvalidFileException(InvalidFileException.Fault.NOT_TEXT);
         }
-        PastedPuts reader = new PastedPuts(isV2, addresses, texts);
-        for (ScriptLines lines = ScriptLines.of(text); lines.hasNext(); ) {
-            reader.read(lines.next());
-            if (reader.expandedChars > PastedScript.MAX_LENGTH) {
-                throw tooLong();
+        List<Line> lines = new ArrayList<>();
+        long expandedChars = 0;
+        for (ScriptLines script = ScriptLines.of(text); script.hasNext(); ) {
+            lines.add(script.next());
+            for (Write write : lines.getLast().found().writes()) {
+                expandedChars += write.outcome() instanceof Write.Stores put
+                        ? put.key().length() + put.value().length()
+                        : 0;
+            }
+            if (expandedChars > PastedScript.MAX_LENGTH) {
+                throw new InvalidFileException(
+                        InvalidFileException.Fault.LONG_SCRIPT, PastedScript.MAX_LENGTH, MAX_LINES);
             }
         }
-        return reader.result();
+        return lines;
     }
 
-    private static InvalidFileException tooLong() {
-        return new InvalidFileException(InvalidFileException.Fault.LONG_SCRIPT, PastedScript.MAX_LENGTH, MAX_LINES);
+    /** A script that names one other place, and never this cluster, was presumably pasted to be applied here. */
+    private void choosePlace(List<Line> lines) {
+        Set<List<String>> named = new HashSet<>();
+        for (Line line : lines) {
+            for (Write write : line.found().writes()) {
+                List<String> place = place(write.target());
+                if (place.isEmpty() && write.isPut()) {
+                    write.keys().forEach(keys -> ownKeys.add(name(keys.name())));
+                }
+                boolean isUnknown = !write.target().address().map(Word::isKnown).orElse(true);
+                boolean counts = write.outcome() instanceof Write.Stores || (write.isPut() && !isUnknown);
+                if (counts && !write.target().equals(Write.Target.NONE)) {
+                    named.add(place);
+                }
+            }
+        }
+        takenPlace = named.size() == 1 ? named.iterator().next() : List.of();
     }
 
-    /** Takes all of a line's commands or none, because one may be the condition of the next. */
-    private void read(ScriptLines.Line line) {
-        if (line.obstacle().isPresent()) {
-            skip(line, line.obstacle().get().name(), excerpt(line));
-            return;
-        }
-        if (!line.commands().stream().allMatch(PastedPuts::runsPut)) {
-            skip(line, "OTHER", excerpt(line));
-            return;
-        }
-        try {
-            List<FileEntry> entries = new ArrayList<>();
-            for (PastedCommand command : line.commands()) {
-                List<String> operands = operands(command);
-                if (operands.size() != 2 || operands.getFirst().isEmpty()) {
-                    skip(line, "arguments", excerpt(line));
+    private List<String> place(Write.Target target) {
+        return places.computeIfAbsent(target, _ -> {
+            List<String> names = new ArrayList<>(target.hops());
+            target.address()
+                    .map(Word::text)
+                    .filter(address ->
+                            addresses.lacksAny(address, !target.hops().isEmpty()))
+                    .ifPresent(names::add);
+            return names;
+        });
+    }
+
+    private String name(String key) {
+        return isV2 && !key.startsWith("/") ? "/" + key : key;
+    }
+
+    private void apply(Write write, Line line) {
+        List<String> place = place(write.target());
+        boolean isHere = place.isEmpty() || place.equals(takenPlace);
+        switch (write.outcome()) {
+            case Write.Stores stores -> {
+                if (place.isEmpty() || (isHere && !ownKeys.contains(name(stores.key())))) {
+                    take(new Put(stores, line, place));
                     return;
                 }
-                noteTarget(command);
-                entries.add(entry(operands.getFirst(), operands.getLast()));
+                isHere = false;
+                omit(
+                        Loss.PUT,
+                        false,
+                        line,
+                        texts.get("puts.skipped.elsewhere", shorten(stores.key()), shorten(String.join(", ", place))));
             }
-            entries.forEach(entry -> add(new Put(entry, line.first())));
-        } catch (UnsupportedSyntaxException e) {
-            skip(line, "unsupported", String.valueOf(e.getMessage()));
-        }
-    }
-
-    private static boolean runsPut(PastedCommand command) {
-        return command.isPut() && command.hops().stream().noneMatch(Hop.Unknown.class::isInstance);
-    }
-
-    /** Returns the words after the command's name that are not options. A here-document can supply the second. */
-    private static List<String> operands(PastedCommand command) throws UnsupportedSyntaxException {
-        List<String> operands = new ArrayList<>();
-        boolean isAfterOptions = false;
-        for (Iterator<Word> words = command.withoutConnection().iterator(); words.hasNext(); ) {
-            String word = words.next().value();
-            boolean isOption = word.startsWith("-") && word.length() > 1;
-            if (isAfterOptions || !isOption) {
-                operands.add(word);
-            } else if (word.equals("--")) {
-                isAfterOptions = true;
-            } else if (OPTION.matcher(word).matches()) {
-                if (!word.contains("=") && words.hasNext()) {
-                    words.next();
-                }
-            } else if (!SWITCH.matcher(word).matches()) {
-                throw new UnsupportedSyntaxException(word);
+            case Write.Skipped(Reason reason, Optional<String> part) -> {
+                String why = texts.get("puts.skipped." + reason, shorten(excerpt(line)), shorten(part.orElse("")));
+                omit(write.isPut() ? Loss.PUT : Loss.LINE, false, line, why);
             }
         }
-        if (operands.size() == 2 && !command.input().value().isEmpty()) {
-            operands.add(command.input().value());
-        }
-        return operands.stream().skip(1).toList();
-    }
-
-    private FileEntry entry(String key, String value) {
-        expandedChars += key.length() + value.length();
-        String name = isV2 && !key.startsWith("/") ? "/" + key : key;
-        return new FileEntry(Bytes.of(name), Bytes.of(value), Optional.empty());
-    }
-
-    private void noteTarget(PastedCommand command) throws UnsupportedSyntaxException {
-        hasOtherApi |= command.isNamed("set") != isV2;
-        command.hops().forEach(hop -> elsewhere.add(hop.label()));
-        Map<ConnectionOption, Word> options = command.connectionOptions();
-        for (ConnectionOption option : List.of(ConnectionOption.ENDPOINTS, ConnectionOption.DISCOVERY)) {
-            Word named = options.get(option);
-            if (named != null
-                    && addresses.lacksAny(named.text(), !command.hops().isEmpty())) {
-                elsewhere.add(named.text());
-            }
+        // An address that the text does not define may be this cluster's.
+        if (isHere || !write.target().address().map(Word::isKnown).orElse(true)) {
+            write.keys().forEach(keys -> withdraw(keys, line));
         }
     }
 
-    private void add(Put put) {
-        Put earlier = puts.put(put.entry().name(), put);
+    private void take(Put put) {
+        String key = name(put.stores().key());
+        Put earlier = puts.put(key, put);
         if (earlier != null) {
-            String reason = texts.get(
-                    "puts.skipped.replaced", shorten(put.entry().name().toString()), String.valueOf(put.line()));
-            skipped.put(earlier.line(), texts.get("puts.line", String.valueOf(earlier.line()), reason));
+            String number = String.valueOf(put.line().first());
+            omit(Loss.PUT, true, earlier.line(), texts.get("puts.skipped.replaced", shorten(key), number));
         }
     }
 
-    private void skip(ScriptLines.Line line, String reason, String part) {
-        String why = texts.get("puts.skipped." + reason, shorten(part));
-        String name = line.last() == line.first() ? "puts.line" : "puts.lines";
-        skipped.put(line.first(), texts.get(name, String.valueOf(line.first()), why, String.valueOf(line.last())));
+    /** Takes back the puts whose values a skipped line may change. */
+    private void withdraw(Keys keys, Line line) {
+        String name = name(keys.name());
+        for (Map.Entry<String, Put> put = puts.ceilingEntry(name); put != null; put = puts.ceilingEntry(name)) {
+            String key = put.getKey();
+            if (!(keys.isPrefix() ? key.startsWith(name) : key.equals(name))) {
+                return;
+            }
+            String why = texts.get("puts.skipped.changed", shorten(key), String.valueOf(line.first()));
+            omit(Loss.PUT, false, put.getValue().line(), why);
+            puts.remove(key);
+        }
     }
 
-    /** Returns the line as written, up to a password. */
-    private static String excerpt(ScriptLines.Line line) {
-        return line.source().replaceFirst("(?is)(--user|\\s-u|_USER|pass(word)?(?=[ =])).*", "$1\u2026");
+    private void omit(Loss loss, boolean isReplaced, Line line, String why) {
+        int last = line.last();
+        String name = last == line.first() ? "puts.line" : "puts.lines";
+        String text = texts.get(name, String.valueOf(line.first()), why, String.valueOf(last));
+        omissions.add(new Omission(loss, isReplaced, line.first(), text));
+    }
+
+    /** Returns the start of the line as written, up to a password. */
+    private static String excerpt(Line line) {
+        String start = line.source().substring(0, Math.min(line.source().length(), 10 * MAX_EXCERPT_CHARS));
+        return start.replaceFirst("(?is)(--user|\\s-u|_USER|pass(word)?(?=[ =])).*", "$1\u2026");
     }
 
     private static String shorten(String text) {
@@ -169,13 +210,29 @@ public final class PastedPuts {
         return line.length() > MAX_EXCERPT_CHARS ? line.substring(0, MAX_EXCERPT_CHARS) + "\u2026" : line;
     }
 
-    private ImportSource.Parsed result() {
+    private ImportSource.Parsed result(List<Line> lines) {
         Losses.Collector losses = Losses.Collector.ofImport(Losses.NONE);
-        skipped.values().forEach(line -> losses.add(Loss.LINE, line));
+        omissions.sort(Comparator.comparing(Omission::isReplaced).thenComparingInt(Omission::line));
+        omissions.forEach(omission -> losses.add(omission.loss(), omission.text()));
+        for (Line line : lines) {
+            if (line.found().hasOthers() && line.found().writes().isEmpty()) {
+                losses.add(Loss.OTHER_LINE, String.valueOf(line.first()));
+            }
+        }
+        List<Put> taken = puts.values().stream()
+                .sorted(Comparator.comparingInt(put -> put.line().first()))
+                .toList();
+        Set<String> elsewhere = new LinkedHashSet<>();
+        taken.forEach(put -> elsewhere.addAll(put.place()));
         elsewhere.forEach(place -> losses.add(Loss.OTHER_ADDRESS, shorten(place)));
-        if (hasOtherApi) {
+        if (taken.stream().anyMatch(put -> put.stores().isV2() != isV2)) {
             losses.add(Loss.OTHER_API, isV2 ? "v3" : "v2");
         }
-        return new ImportSource.Parsed(puts.values().stream().map(Put::entry).toList(), losses.losses());
+        return new ImportSource.Parsed(taken.stream().map(this::entry).toList(), losses.losses());
+    }
+
+    private FileEntry entry(Put put) {
+        return new FileEntry(
+                Bytes.of(name(put.stores().key())), Bytes.of(put.stores().value()), Optional.empty());
     }
 }

@@ -29,11 +29,11 @@ public record PastedScript(List<PastedCommand> commands, PastedCommand atEnd, Li
         if (text.length() > MAX_LENGTH || text.contains(Word.MARK)) {
             throw new UnsupportedSyntaxException(text.length() > MAX_LENGTH ? "\u2026" : "\\0");
         }
-        PastedScript script = ScriptReader.read(text, false);
+        PastedScript script = CommandFinder.read(text, false);
         // A number sign before a command is root's prompt if the text would otherwise say nothing.
         boolean isEmpty = script.commands().isEmpty()
                 && script.atEnd().connectionOptions().isEmpty();
-        return isEmpty && text.contains("# ") ? ScriptReader.read(text, true) : script;
+        return isEmpty && text.contains("# ") ? CommandFinder.read(text, true) : script;
     }
 
     /**

@@ -1,12 +1,14 @@
 package io.e3fx.app.paste;
 
+import io.e3fx.app.paste.Flow.Reach;
+import io.e3fx.app.paste.ShellWords.Statement;
+import io.e3fx.app.paste.Write.Keys;
+import io.e3fx.app.paste.Write.Reason;
 import io.e3fx.os.OperatingSystem;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,323 +16,391 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Follows a script's statements, variables and wrappers, and collects its commands. Confined to one thread. */
+/**
+ * Reads what a script writes. A put {@linkplain Write.Stores stores} its value only if it certainly runs as written;
+ * any other has a reason, and the keys that it may change. A plain put is assumed to succeed. After {@code set -e},
+ * so is any command that is not a test. Confined to one thread.
+ */
 final class ScriptReader {
 
-    /** Bounds the work for aliases and nested shells, which can refer to each other. */
-    private static final int MAX_DEPTH = 8;
-
-    private static final int MAX_STATEMENTS = 1000;
-
-    private static final Set<String> SHELLS = Set.of("sh", "bash", "zsh", "ash", "dash", "su");
-    private static final Set<String> KEYWORDS = Set.of("if", "then", "else", "elif", "while", "until", "do", "{", "!");
-
-    /** The commands that may be typed without {@code etcdctl} in front. */
-    private static final Pattern BARE = Pattern.compile(
-            "get|put|del|txn|watch|compact(ion)?|lease|member|endpoint|alarm"
-                    + "|defrag|move-leader|auth|user|role|version|help|snapshot|lock|elect|check|make-mirror|-[hw].*|--\\w.*",
-            Pattern.DOTALL);
-
-    /** Words with which an unknown program may open a shell elsewhere, as in {@code vagrant ssh}. */
-    private static final Pattern LOGIN = Pattern.compile(
-            "ssh|mosh|rsh|sh|bash|shell|debug|exec|attach|nsenter|chroot|wsl|start-session|enter-pssession|node-shell");
-
-    private static final Pattern MENTION = Pattern.compile("(etcdctl|curl)(\\.exe)?\\s|\\setcdctl$");
-
-    private final boolean isHashPrompt;
-    private final List<PastedCommand> commands = new ArrayList<>();
-    private final List<String> others = new ArrayList<>();
-    private final Map<String, Word> aliases = new LinkedHashMap<>();
-    private final List<ShellWords.Statement> statements = new ArrayList<>();
-    private String promptHost = "";
-    private String lastEnd = "";
-    private int depth;
-
-    ScriptReader(boolean isHashPrompt) {
-        this.isHashPrompt = isHashPrompt;
-    }
-
-    static PastedScript read(String text, boolean isHashPrompt) throws UnsupportedSyntaxException {
-        ScriptReader reader = new ScriptReader(isHashPrompt);
-        Context last = reader.script(text, new Context());
-        if (reader.commands.isEmpty()) {
-            for (Map.Entry<String, Word> alias : List.copyOf(reader.aliases.entrySet())) {
-                reader.others.add(alias.getKey());
-                reader.script(alias.getValue().marked(), last.copy());
-            }
-        }
-        PastedCommand atEnd = reader.command(PastedCommand.Program.ETCDCTL, List.of(), last);
-        return new PastedScript(List.copyOf(reader.commands), atEnd, List.copyOf(reader.others));
-    }
-
     /**
-     * What one line has, including its nested shells.
+     * What one line does.
      *
-     * @param hasOthers whether a statement is neither a command nor an assignment
+     * @param lateKeys the keys that it may change at any later time, as a background job or a trap does
+     * @param hasOthers whether it has a statement that neither writes nor assigns
      */
-    record Found(List<PastedCommand> commands, List<ShellWords.Statement> statements, boolean hasOthers) {}
+    record Found(List<Write> writes, List<Keys> lateKeys, boolean hasOthers) {}
 
-    /** Reads up to the next line break that ends a statement. The aliases of earlier lines apply. */
-    Found line(ShellWords shell, Deque<Context> logins) throws UnsupportedSyntaxException {
-        commands.clear();
-        others.clear();
-        statements.clear();
-        depth = 1;
-        boolean isChained = false;
-        do {
-            pipeline(shell, logins);
-            // After these operators, the statement may follow on another line.
-            isChained = Set.of("&&", "||").contains(lastEnd)
-                    || (isChained && statements.getLast().words().isEmpty());
-        } while (shell.hasNext() && (isChained || !lastEnd.equals("\n")));
-        return new Found(List.copyOf(commands), List.copyOf(statements), !others.isEmpty());
+    /** Bounds the work for functions, whose effects are added up at each call. */
+    private static final int MAX_CALL_EFFECTS = 1_000_000;
+
+    private static final Set<String> HARMLESS = Set.of("echo", "printf", "true", ":");
+    private static final Set<String> TESTS = Set.of("false", "test", "[", "[[", "grep", "diff", "cmp", "let", "read");
+    private static final Pattern STOP_ON_ERROR = Pattern.compile("-[a-zA-Z]*e[a-zA-Z]*|errexit");
+    private static final Pattern REQUIRED = Pattern.compile("\\$\\{\\w+:?\\?");
+
+    private final int depth;
+    private final Flow flow = new Flow();
+    private final ScriptVariables variables;
+    private final Map<String, ScriptFunction> functions;
+    private final Map<String, Word> aliases = new HashMap<>();
+    private final Deque<Context> logins = new ArrayDeque<>();
+    private final List<Write> writes = new ArrayList<>();
+    private final List<Keys> lateKeys = new ArrayList<>();
+
+    /** The keys of the current list of statements, which a final ampersand would put in the background. */
+    private final List<Keys> listKeys = new ArrayList<>();
+
+    private boolean hasOthers;
+    private int callEffects;
+
+    ScriptReader(String text) {
+        this(text, new Context(), new HashMap<>(), 1);
+        String first = text.lines().findFirst().orElse("");
+        if (first.startsWith("#!") && Stream.of(first.split(" ", -1)).anyMatch(STOP_ON_ERROR.asMatchPredicate())) {
+            flow.stopOnError();
+        }
     }
 
-    /** Reads a script, and returns the context in which a further line would run. */
-    private Context script(String text, Context start) throws UnsupportedSyntaxException {
-        if (++depth > MAX_DEPTH) {
-            throw new UnsupportedSyntaxException("sh -c");
-        }
-        ShellWords shell = new ShellWords(text, OperatingSystem.current(), isHashPrompt);
-        Deque<Context> logins = new ArrayDeque<>(List.of(start));
-        try {
-            while (shell.hasNext()) {
-                pipeline(shell, logins);
-            }
-        } catch (UnsupportedSyntaxException e) {
-            // What follows a command may be its output, which need not be valid syntax.
-            if (commands.isEmpty()) {
-                throw e;
-            }
-            others.add(String.valueOf(e.getMessage()));
-        }
-        depth--;
-        return logins.getFirst();
+    private ScriptReader(String text, Context start, Map<String, ScriptFunction> functions, int depth) {
+        this.depth = depth;
+        this.functions = functions;
+        variables = new ScriptVariables(text);
+        logins.add(start);
     }
 
-    /** Reads statements up to the end of a pipeline. Those after the first command only receive its output. */
-    private void pipeline(ShellWords shell, Deque<Context> logins) throws UnsupportedSyntaxException {
-        int found = commands.size();
-        Optional<Word> piped = Optional.empty();
-        boolean isPiped = false;
-        do {
-            if (statements.size() >= MAX_STATEMENTS) {
-                throw new UnsupportedSyntaxException("\u2026");
+    /** Reads up to the next line break that ends a statement. After unreadable syntax, it skips the rest of the text. */
+    Found line(ShellWords shell) {
+        writes.clear();
+        lateKeys.clear();
+        hasOthers = false;
+        String end = "";
+        while (shell.hasNext() && !end.equals("\n")) {
+            int start = shell.position();
+            try {
+                Statement statement = shell.next(name -> variables.value(name, logins.getFirst(), flow.isRepeated()));
+                follow(statement);
+                end = statement.end();
+            } catch (UnsupportedSyntaxException _) {
+                shell.skipRest();
+                List<Write> unread = Write.mentioned(shell.since(start), Reason.SYNTAX);
+                writes.addAll(unread.isEmpty() ? List.of(Write.skipped(false, List.of(), Reason.SYNTAX)) : unread);
             }
-            ShellWords.Statement statement = shell.next(logins.getFirst().variables);
-            statements.add(statement);
-            lastEnd = depth == 1 ? statement.end() : lastEnd;
-            promptHost = depth == 1 ? shell.promptHost() : promptHost;
-            if (Set.of("||", "&", "(", ")").contains(statement.end())) {
-                others.add(statement.end());
+        }
+        return new Found(List.copyOf(writes), List.copyOf(lateKeys), hasOthers);
+    }
+
+    private void follow(Statement statement) throws UnsupportedSyntaxException {
+        String end = statement.end();
+        String first =
+                statement.words().isEmpty() ? "" : statement.words().getFirst().text();
+        if (end.equals(ShellWords.FUNCTION)) {
+            flow.declare(functions.computeIfAbsent(first, _ -> new ScriptFunction()));
+        } else if (flow.follow(first) || end.equals(ShellWords.KEYWORD)) {
+            hasOthers = true;
+            add(mentioned(statement, false), statement);
+        } else if (!statement.words().isEmpty() && !(end.equals(")") && flow.isInCase())) {
+            flow.ran(run(statement));
+        }
+        flow.end(end);
+        if (end.equals("&")) {
+            lateKeys.addAll(listKeys);
+            listKeys.clear();
+        } else if (flow.isAtTop() && (end.equals("\n") || end.equals(";"))) {
+            listKeys.clear();
+        }
+    }
+
+    /** Follows a simple command. Returns whether it is assumed to succeed. */
+    private boolean run(Statement statement) throws UnsupportedSyntaxException {
+        List<Word> words = statement.words();
+        List<Word> command = words.stream().dropWhile(Word::isAssignment).toList();
+        String program = command.isEmpty() ? "" : command.getFirst().text();
+        boolean isOwn = functions.containsKey(program) || aliases.containsKey(program);
+        List<Write> found = new ArrayList<>();
+        boolean succeeds = false;
+        boolean isAssignment = !isOwn && assign(statement, program);
+        if (isAssignment) {
+            succeeds = words.stream().allMatch(Word::isKnown);
+        } else if (HARMLESS.contains(program) && !isOwn && !isPiped(statement) && !statement.writesFile()) {
+            succeeds = true;
+        } else if (isOwn || !changeShell(command, statement)) {
+            succeeds = execute(statement, command, isOwn, found);
+        }
+        boolean takesInput = (!found.isEmpty() && found.getFirst().isPut()) || program.matches("(ba|z|da)?sh|ssh");
+        found.addAll(mentioned(statement, takesInput));
+        call(statement, command, isOwn, found);
+        hasOthers |= found.isEmpty() && !isAssignment;
+        add(found, statement);
+        if (program.equals("trap")
+                || (statement.writesFile() && (HARMLESS.contains(program) || program.equals("cat")))) {
+            // The text may run later.
+            found.forEach(write -> lateKeys.addAll(write.keys()));
+        }
+        followExit(statement, command, found);
+        if (!isAssignment) {
+            ScriptVariables.changedBy(words, statement.input().orElse(new Word("")))
+                    .forEach(this::forget);
+        }
+        return succeeds;
+    }
+
+    private static boolean isPiped(Statement statement) {
+        return Set.of("|", "|&", "&").contains(statement.end());
+    }
+
+    /** Follows a statement that only assigns, and returns whether it is one. */
+    private boolean assign(Statement statement, String program) {
+        List<Word> words = statement.words();
+        List<Word> assignments = words.stream().filter(Word::isAssignment).toList();
+        boolean isDeclaration = program.matches("export|readonly|declare|local|set")
+                && words.getFirst().text().equals(program);
+        if (!program.isEmpty() && !(isDeclaration && !assignments.isEmpty())) {
+            return false;
+        }
+        // An option may convert the value, and cmd's "set" takes the whole line as one.
+        boolean isPlain = program.isEmpty()
+                || program.matches("export|readonly")
+                || (words.size() == 2 && !program.equals("local"));
+        ScriptVariables.changedBy(assignments, new Word("")).forEach(this::forget);
+        for (Word assignment : assignments) {
+            if (isPlain && flow.reach() == Reach.ALWAYS && !isPiped(statement)) {
+                logins.getFirst().assign(assignment);
+            } else {
+                forget(assignment.name().replace("+", ""));
             }
-            if (statement.words().isEmpty()) {
-                continue;
-            }
-            isPiped = statement.end().equals("|") || statement.end().equals("|&");
-            if (commands.size() == found) {
-                Context context = logins.getFirst().copy();
-                context.input = Stream.of(statement.input(), piped, context.input)
-                        .flatMap(Optional::stream)
-                        .findFirst();
-                context.isRedirected |= isPiped || statement.isRedirected();
-                int otherCount = others.size();
-                statement(statement.words(), context, logins);
-                if (commands.size() == found && (isPiped || statement.mayBeComment())) {
-                    others.subList(otherCount, others.size()).clear();
-                    piped = Optional.of(printed(statement));
-                } else if (commands.size() == found + 1
-                        && context.input.isEmpty()
-                        && statement.end().equals("\n")) {
-                    takeTypedInput(shell);
+        }
+        return true;
+    }
+
+    private void forget(String name) {
+        if (flow.reach() != Reach.NEVER) {
+            variables.forget(name, logins.getFirst());
+            flow.function().ifPresent(function -> function.variables.add(name));
+        }
+    }
+
+    /** Follows a command that changes the shell itself, and returns whether it is one. */
+    private boolean changeShell(List<Word> command, Statement statement) {
+        List<Word> rest = command.subList(1, command.size());
+        switch (command.getFirst().text()) {
+            case "alias" ->
+                rest.forEach(alias -> alias.assigned().ifPresent(value -> aliases.put(alias.name(), value)));
+            case "set" -> {
+                if (rest.stream().map(Word::text).anyMatch(STOP_ON_ERROR.asMatchPredicate())) {
+                    flow.stopOnError();
+                }
+                // Without etcdctl in front, v2's "set" cannot be told from the shell's.
+                if (rest.size() == 2 && !rest.getFirst().text().matches("[-+].*")) {
+                    add(List.of(Write.skipped(true, List.of(), Reason.OTHER)), statement);
                 }
             }
-        } while (isPiped && shell.hasNext());
-    }
-
-    /** Gives the remaining lines to a command that would prompt for them. For others, they are further commands. */
-    private void takeTypedInput(ShellWords shell) {
-        PastedCommand last = commands.getLast();
-        boolean prompts =
-                last.isNamed("txn") || (last.isNamed("user") && !shell.rest().contains("etcdctl"));
-        if (prompts && last.input().marked().isEmpty() && !shell.rest().isBlank()) {
-            commands.set(
-                    commands.size() - 1,
-                    new PastedCommand(
-                            last.program(),
-                            last.arguments(),
-                            last.variables(),
-                            new Word(shell.rest()),
-                            last.isRedirected(),
-                            last.hops(),
-                            last.promptHost()));
-            shell.skipRest();
-        }
-    }
-
-    /** Returns the output of a plain {@code echo} or {@code cat}, or of the {@code printf} that "Copy as" generates. */
-    private static Word printed(ShellWords.Statement statement) {
-        String program = statement.words().getFirst().text();
-        List<Word> arguments = statement.words().subList(1, statement.words().size());
-        String line = Word.join(arguments, " ").marked();
-        Word unknown = Word.unknown(program + " |");
-        if (statement.isRedirected()) {
-            return unknown;
-        } else if (program.equals("printf")
-                && arguments.size() > 1
-                && arguments.getFirst().text().equals("%s\\n")) {
-            return new Word(
-                    Word.join(arguments.subList(1, arguments.size()), "\n").marked() + "\n");
-        } else if (program.equals("echo") && !line.startsWith("-") && !line.contains("\\")) {
-            return new Word(line + "\n");
-        }
-        return program.equals("cat") && arguments.isEmpty() ? statement.input().orElse(unknown) : unknown;
-    }
-
-    /** Handles what changes the shell itself, or else runs the statement. */
-    private void statement(List<Word> words, Context context, Deque<Context> logins) throws UnsupportedSyntaxException {
-        String first = words.getFirst().text();
-        List<Word> rest = words.subList(1, words.size());
-        Context shell = logins.getFirst();
-        if (KEYWORDS.contains(first)) {
-            others.add(first);
-            List<Word> inner = words.stream()
-                    .dropWhile(word -> KEYWORDS.contains(word.text()))
-                    .toList();
-            if (!inner.isEmpty()) {
-                statement(inner, context, logins);
+            case "exit", "logout" -> {
+                if (logins.size() > 1 && flow.reach() == Reach.ALWAYS) {
+                    logins.removeFirst();
+                } else {
+                    flow.exit(isPiped(statement) ? Reach.MAYBE : Reach.ALWAYS);
+                }
             }
-        } else if (words.stream().allMatch(Word::isAssignment) || first.matches("export|declare|readonly|local|set")) {
-            words.stream().filter(Word::isAssignment).forEach(shell::assign);
-        } else if (first.matches("unset|read|for")) {
-            rest.forEach(name -> shell.variables.remove(name.text()));
-            others.add(first);
-        } else if (first.equals("alias")) {
-            rest.forEach(alias -> alias.assigned().ifPresent(value -> aliases.put(alias.name(), value)));
-        } else if (first.equals("exit") && logins.size() > 1) {
-            logins.removeFirst();
-        } else if (run(new ArrayDeque<>(words), context)) {
-            // The following lines were typed in the shell that this statement has opened.
+            case "return" -> flow.function().ifPresentOrElse(own -> own.mayFail = true, () -> flow.exit(Reach.MAYBE));
+            case "goto" -> flow.exit(Reach.MAYBE);
+            case "for", "select", "case" -> {}
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Adds the writes of a program, also behind its wrappers. Returns whether it is a plain put. */
+    private boolean execute(Statement statement, List<Word> command, boolean isOwn, List<Write> found)
+            throws UnsupportedSyntaxException {
+        List<Word> words = statement.words();
+        boolean mayBeBare = depth == 1
+                && !isOwn
+                && words.stream()
+                        .takeWhile(Word::isAssignment)
+                        .allMatch(word -> word.name().startsWith("ETCDCTL_"));
+        boolean succeeds = execute(statement, words, Map.of(), mayBeBare, found);
+        if (aliases.containsKey(command.getFirst().text())) {
+            // Only an interactive shell expands aliases, so both readings may apply.
+            execute(statement, words, aliases, false, found);
+        } else if (found.isEmpty() && !command.getFirst().isKnown() && words.contains(new Word("put"))) {
+            // The program may be etcdctl, as in "$CTL put a 1".
+            List<Word> guess = new ArrayList<>(command);
+            guess.addFirst(new Word("etcdctl"));
+            execute(statement, guess, Map.of(), false, found);
+        }
+        return succeeds && !isOwn;
+    }
+
+    private boolean execute(
+            Statement statement, List<Word> words, Map<String, Word> used, boolean mayBeBare, List<Write> found)
+            throws UnsupportedSyntaxException {
+        Context context = logins.getFirst().copy();
+        Optional<Word> piped = flow.isAfterPipe() ? Optional.of(Word.unknown("|")) : Optional.empty();
+        context.input = statement.input().or(() -> piped).or(() -> logins.getFirst().input);
+        CommandFinder.Found inner = CommandFinder.inStatement(words, context, used, mayBeBare);
+        boolean succeeds = false;
+        for (PastedCommand command : inner.commands()) {
+            Optional<Write> write = Write.of(command).map(own -> behindWrappers(own, command));
+            if (write.isPresent() && isForwarded(command)) {
+                flow.function().orElseThrow().forwards = true;
+            } else if (write.isPresent()) {
+                found.add(write.get());
+                succeeds = write.get().outcome() instanceof Write.Stores;
+            }
+        }
+        for (CommandFinder.Nested script : inner.scripts()) {
+            succeeds = nested(script, statement, found);
+        }
+        if (inner.opensShell() && flow.reach() == Reach.ALWAYS) {
             context.input = Optional.empty();
-            context.isRedirected = false;
-            context.isLogin = true;
             logins.addFirst(context);
         }
+        return succeeds;
     }
 
-    /** Removes the wrappers and records the command. Returns whether the statement opens an interactive shell. */
-    private boolean run(Deque<Word> words, Context context) throws UnsupportedSyntaxException {
-        int hops = context.hops.size();
-        String start = words.getFirst().text();
-        if (isBare(words)) {
-            while (words.getFirst().isAssignment()) {
-                context.assign(words.removeFirst());
+    /** Whether a function takes the command's name from its own arguments. */
+    private boolean isForwarded(PastedCommand command) {
+        return flow.function().isPresent()
+                && command.withoutConnection().stream()
+                        .filter(word -> !word.text().startsWith("-"))
+                        .limit(1)
+                        .anyMatch(word -> word.text().matches("\\$\\{?[@*1]}?"));
+    }
+
+    private static Write behindWrappers(Write write, PastedCommand command) {
+        Write result = write;
+        for (Hop hop : command.hops()) {
+            if (hop instanceof Hop.Unknown(String program)) {
+                boolean addsWords = program.matches("xargs|parallel|find") && (write.isPut() || command.isNamed("del"));
+                result = Write.skipped(write.isPut(), addsWords ? List.of(Keys.ALL) : result.keys(), Reason.WRAPPED);
             }
-            commands.add(command(PastedCommand.Program.ETCDCTL, words, context));
-            return false;
         }
-        Set<String> expanded = new HashSet<>();
-        do {
-            expandAlias(words, context, expanded);
-        } while (!words.isEmpty() && Wrappers.unwrap(words, context) && !words.isEmpty());
-        String program = words.isEmpty() ? "sh" : words.getFirst().program();
-        boolean isE3fx = program.equals("e3fx") || program.equals("e3fx.cmd");
-        if (SHELLS.contains(program)) {
-            return shell(words, context, start, context.hops.size() > hops);
-        } else if (program.equals("etcdctl") || program.equals("curl") || isE3fx || program.equals("ctl")) {
-            words.removeFirst();
-            if (isE3fx && !words.isEmpty() && words.getFirst().text().matches("(etcd)?ctl")) {
-                words.removeFirst();
-            }
-            commands.add(command(
-                    program.equals("curl") ? PastedCommand.Program.CURL : PastedCommand.Program.ETCDCTL,
-                    words,
-                    context));
-            return false;
-        }
-        return unknown(words, context, start);
+        return result;
     }
 
-    /** Whether the words are etcdctl's arguments alone. Flags after another command have lost their line continuation. */
-    private boolean isBare(Deque<Word> words) {
-        List<Word> rest = words.stream().dropWhile(Word::isAssignment).toList();
-        String first = rest.isEmpty() ? "" : rest.getFirst().text();
-        boolean isShellWatch = first.equals("watch")
-                && MENTION.matcher(Word.join(rest, " ").text()).find();
-        return depth == 1
-                && BARE.matcher(first).matches()
-                && !isShellWatch
-                && (!first.startsWith("-") || (commands.isEmpty() && others.isEmpty()));
-    }
-
-    private void expandAlias(Deque<Word> words, Context context, Set<String> expanded)
+    /** Reads the script of another shell. Returns whether that is assumed to succeed. */
+    private boolean nested(CommandFinder.Nested script, Statement statement, List<Write> found)
             throws UnsupportedSyntaxException {
-        Word alias = aliases.get(words.getFirst().text());
-        if (alias != null && expanded.add(words.getFirst().text())) {
-            words.removeFirst();
-            ShellWords.Statement body =
-                    new ShellWords(alias.marked(), OperatingSystem.current(), false).next(context.variables);
-            if (!body.end().isEmpty() || body.isRedirected()) {
-                throw new UnsupportedSyntaxException("alias");
-            }
-            body.words().reversed().forEach(words::addFirst);
+        if (depth >= CommandFinder.MAX_DEPTH) {
+            throw new UnsupportedSyntaxException("sh -c");
         }
+        ScriptReader reader = new ScriptReader(script.text(), script.context(), functions, depth + 1);
+        // That shell may have -e, and has only the variables that were exported.
+        reader.flow.stopOnError();
+        reader.variables.forget(ScriptVariables.ALL, script.context());
+        for (ShellWords shell = ShellWords.exact(script.text(), OperatingSystem.current()); shell.hasNext(); ) {
+            Found line = reader.line(shell);
+            found.addAll(line.writes());
+            lateKeys.addAll(line.lateKeys());
+        }
+        callEffects += reader.callEffects;
+        if (reader.flow.mayFail()) {
+            flow.test(statement.end());
+        }
+        if (reader.logins.size() > 1 && found.isEmpty() && flow.reach() == Reach.ALWAYS) {
+            logins.addFirst(reader.logins.getFirst());
+        }
+        return reader.flow.hasSucceeded();
     }
 
-    private boolean shell(Deque<Word> words, Context context, String start, boolean isElsewhere)
+    /** Finds puts in command substitutions, and in input that is not a value or a script. */
+    private static List<Write> mentioned(Statement statement, boolean takesInput) {
+        List<Write> found = new ArrayList<>();
+        substitutions(statement).forEach(part -> found.addAll(Write.mentioned(part, Reason.DATA)));
+        if (!takesInput && statement.input().isPresent()) {
+            found.addAll(Write.mentioned(statement.input().get().marked(), Reason.DATA));
+        }
+        return found;
+    }
+
+    private static List<String> substitutions(Statement statement) {
+        return Stream.concat(statement.words().stream(), statement.input().stream())
+                .flatMap(word -> word.unknownParts().stream())
+                .filter(part -> part.contains("(") || part.contains("`"))
+                .toList();
+    }
+
+    /** Applies the script's own functions. One may also be called by a substitution, a trap or another function. */
+    private void call(Statement statement, List<Word> command, boolean isOwn, List<Write> found)
             throws UnsupportedSyntaxException {
-        Optional<Word> script = words.stream()
-                .dropWhile(word -> !word.text().matches("-[a-z]*c|--command"))
-                .skip(1)
-                .findFirst();
-        if (script.isEmpty() && context.input.isPresent()) {
-            script = context.input;
-            context.input = Optional.empty();
+        String program = command.isEmpty() ? "" : command.getFirst().text();
+        List<String> names = new ArrayList<>(List.of(program));
+        substitutions(statement).forEach(part -> ScriptVariables.addNames(part, names));
+        if (program.matches("trap|eval|xargs") || (functions.containsKey(program) && !program.equals("etcdctl"))) {
+            command.forEach(word -> names.add(word.text().split("[ ;]", 2)[0]));
         }
-        if (script.isEmpty()) {
-            others.addAll(isElsewhere ? List.of() : List.of(start));
-            return true;
+        if (aliases.containsKey(program)) {
+            ScriptVariables.addNames(aliases.get(program).text(), names);
         }
-        int found = commands.size();
-        Context last = script(script.get().marked(), context.copy());
-        // A script such as "sudo -i" or "docker exec -it etcd sh" leaves its shell open.
-        boolean isOpen = commands.size() == found && last.isLogin;
-        if (isOpen) {
-            context.hops.clear();
-            context.hops.addAll(last.hops);
+        Map<String, Boolean> calls = new HashMap<>();
+        boolean mayWrite = Write.mayWrite(command.stream().skip(1).toList());
+        names.forEach(name -> calls.put(name, mayWrite || !name.equals(program)));
+        flow.function().ifPresent(own -> calls.forEach((name, may) -> own.calls.merge(name, may, Boolean::logicalOr)));
+        ScriptFunction effects = ScriptFunction.ofCalls(calls, functions);
+        callEffects += effects.size();
+        if (callEffects > MAX_CALL_EFFECTS) {
+            throw new UnsupportedSyntaxException(program);
         }
-        return isOpen;
-    }
-
-    /** Looks for a command among the arguments of a program that e3fx does not know. */
-    private boolean unknown(Deque<Word> words, Context context, String start) throws UnsupportedSyntaxException {
-        boolean mayLogIn =
-                words.stream().anyMatch(word -> LOGIN.matcher(word.program()).matches());
-
-        context.hops.add(new Hop.Unknown(words.removeFirst().text()));
-        for (; !words.isEmpty(); words.removeFirst()) {
-            Word word = words.getFirst();
-            if (MENTION.matcher(word.text()).find()) {
-                script((word.text().startsWith("-") ? word.assigned().orElse(word) : word).marked(), context.copy());
-                return false;
-            } else if (word.isAssignment()) {
-                context.assign(word);
-            } else if (word.program().equals("etcdctl") || word.program().equals("curl")) {
-                return run(words, context);
+        if (isOwn || effects.puts || !effects.keys.isEmpty()) {
+            boolean isPut =
+                    effects.puts || program.equals("put") || found.stream().anyMatch(Write::isPut);
+            found.forEach(write -> effects.keys.addAll(write.keys()));
+            found.clear();
+            if (isPut || !effects.keys.isEmpty()) {
+                found.add(Write.skipped(isPut, List.copyOf(effects.keys), Reason.OWN));
             }
         }
-        others.add(start);
-        return mayLogIn;
+        effects.variables.forEach(this::forget);
+        if (effects.mayFail) {
+            flow.test(statement.end());
+        }
+        if (effects.mayExit && !program.equals("trap")) {
+            flow.exit(Reach.MAYBE);
+        }
     }
 
-    private PastedCommand command(PastedCommand.Program program, Collection<Word> arguments, Context context) {
-        return new PastedCommand(
-                program,
-                List.copyOf(arguments),
-                Map.copyOf(context.variables),
-                context.input.orElse(new Word("")),
-                context.isRedirected,
-                List.copyOf(context.hops),
-                promptHost);
+    /** Follows the statements besides {@code exit} that may end the script. */
+    private void followExit(Statement statement, List<Word> command, List<Write> found) {
+        String program = command.isEmpty() ? "" : command.getFirst().text();
+        boolean isTest = TESTS.contains(program)
+                || program.startsWith("((")
+                || statement.words().getLast().text().equals("]]");
+        if (isTest || found.stream().anyMatch(write -> write.isSkippedFor(Reason.ARGUMENTS))) {
+            flow.test(statement.end());
+        }
+        boolean needsVariable = statement.words().stream()
+                .flatMap(word -> word.unknownParts().stream())
+                .anyMatch(REQUIRED.asPredicate());
+        if (needsVariable
+                || (program.equals("exec") && command.size() > 1)
+                || (program.equals("kill") && command.getLast().text().equals("$$"))) {
+            flow.exit(Reach.MAYBE);
+        }
+    }
+
+    /** Records writes, with the reason why they may not run as written. */
+    private void add(List<Write> found, Statement statement) {
+        Reach reach = flow.reach();
+        Optional<ScriptFunction> function = flow.function();
+        for (Write write : found) {
+            Write added = write;
+            if (write.outcome() instanceof Write.Stores || write.isSkippedFor(Reason.UNKNOWN)) {
+                if (isPiped(statement) || flow.isAfterPipe() || statement.writesFile()) {
+                    added = write.because(Reason.PIPE);
+                } else if (reach != Reach.ALWAYS) {
+                    added = write.because(flow.isAtTop() ? Reason.EXIT : Reason.BLOCK);
+                }
+            }
+            if (function.isPresent()) {
+                function.get().keys.addAll(write.keys());
+                function.get().puts |= write.isPut();
+            }
+            added = reach == Reach.NEVER || function.isPresent() ? added.withKeys(List.of()) : added;
+            listKeys.addAll(added.keys());
+            writes.add(added);
+        }
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Splits text into statements and words as a POSIX shell does, or as PowerShell does once the text shows its syntax.
  * Unlike in a shell, an ampersand inside a word is literal, because users often forget to quote URLs. On Windows, a
- * backslash in a path is also literal. Confined to one thread.
+ * backslash in a path is also literal. An {@linkplain #exact exact} reader makes no such guess. Confined to one thread.
  */
 public final class ShellWords {
 
@@ -23,10 +24,28 @@ public final class ShellWords {
      * One simple command.
      *
      * @param input the here-document, here-string or file that it reads
-     * @param end the operator or line break that ended it; empty at the end of the text
+     * @param writesFile whether it redirects output that it does not merely discard or merge
+     * @param end the operator or line break that ended it; empty at the end of the text. An exact reader also returns
+     *     a keyword with {@link #KEYWORD}, and a function's name with {@link #FUNCTION}.
      * @param mayBeComment whether it followed a number sign
      */
-    record Statement(List<Word> words, Optional<Word> input, boolean isRedirected, String end, boolean mayBeComment) {}
+    record Statement(
+            List<Word> words,
+            Optional<Word> input,
+            boolean isRedirected,
+            boolean writesFile,
+            String end,
+            boolean mayBeComment) {}
+
+    static final String KEYWORD = " ";
+    static final String FUNCTION = "()";
+
+    private static final Pattern OPENING =
+            Pattern.compile("(if|then|else|elif|while|until|do|time(?! +-)|[{!])(?=[\\s(])"
+                    + "|function +([\\w.:-]+)(?: *\\( *\\))?|([\\w.:-]{1,100}) *\\( *\\)");
+    private static final Pattern DISCARDED =
+            Pattern.compile("(?i) *(/dev/(null|stderr|stdout)|nul|\\$null)(?![^\\s;&|)])|(?<=&)[12-]");
+    private static final Pattern DEFAULT = Pattern.compile("\\$\\{\\w+(:?)-(?:\"([^\"'`\\\\(]*)\"|([^\"'`\\\\(~*]*))}");
 
     private static final Pattern OPERATOR = Pattern.compile("\\|\\||&&|\\|&?|&(?!>)|[;\\n)]");
     private static final Pattern CONTINUATION =
@@ -46,11 +65,14 @@ public final class ShellWords {
     private final String text;
     private final boolean isHashPrompt;
     private final StringBuilder word = new StringBuilder();
-    private Map<String, Word> variables = Map.of();
+    private Function<String, @Nullable Word> variables = _ -> null;
     private List<Word> words = new ArrayList<>();
     private Optional<Word> input = Optional.empty();
     private String promptHost = "";
+    private boolean isExact;
     private boolean keepsPaths;
+    private boolean isCmd;
+    private boolean writesFile;
     private boolean isPowerShell;
     private boolean isInWord;
     private boolean isRedirected;
@@ -73,6 +95,16 @@ public final class ShellWords {
         this.text = text;
         this.keepsPaths = os.isWindows();
         this.isHashPrompt = isHashPrompt;
+    }
+
+    /**
+     * Returns a reader that marks as unknown whatever a shell may read differently. A variable without a value counts as
+     * unset, so that {@code ${NAME:-default}} gives its default.
+     */
+    static ShellWords exact(String text, OperatingSystem os) {
+        ShellWords shell = new ShellWords(text, os, false);
+        shell.isExact = true;
+        return shell;
     }
 
     /** Returns the words of a line that has one command, without variables, pipes or redirection. */
@@ -104,6 +136,11 @@ public final class ShellWords {
         return text.substring(position);
     }
 
+    /** Returns the text that has been read since a position. */
+    String since(int start) {
+        return text.substring(start, position);
+    }
+
     int position() {
         return position;
     }
@@ -117,14 +154,19 @@ public final class ShellWords {
         position = text.length();
     }
 
-    /** Reads the next statement, which may have no words, and replaces the given variables in it. */
     Statement next(Map<String, Word> known) throws UnsupportedSyntaxException {
+        return next(known::get);
+    }
+
+    /** Reads the next statement, which may have no words, and replaces the given variables in it. */
+    Statement next(Function<String, @Nullable Word> known) throws UnsupportedSyntaxException {
         variables = known;
         words = new ArrayList<>();
         input = Optional.empty();
         isRedirected = false;
+        writesFile = false;
         boolean mayBeComment = start();
-        String end = "";
+        String end = isExact && !isInWord ? opening() : "";
         while (hasNext() && end.isEmpty()) {
             end = step();
         }
@@ -133,19 +175,35 @@ public final class ShellWords {
             throw new UnsupportedSyntaxException(target == Target.OUTPUT_FILE ? ">" : "<");
         }
         position = position == hereStart ? hereEnd : position;
-        return new Statement(words, input, isRedirected, end, mayBeComment);
+        return new Statement(words, input, isRedirected, writesFile, end, mayBeComment);
+    }
+
+    /** Reads a keyword that a command follows, or a function's name. Returns the statement's end if there is one. */
+    private String opening() {
+        Matcher opening = take(OPENING);
+        if (opening == null) {
+            return "";
+        } else if (opening.group(1) != null) {
+            add(opening.group(1));
+            return KEYWORD;
+        }
+        add(opening.group(2) != null ? opening.group(2) : opening.group(3));
+        return FUNCTION;
     }
 
     /** Skips a prompt and detects the dialect. Returns whether a number sign was skipped. */
     private boolean start() {
         boolean isLineStart = position == 0 || text.charAt(position - 1) == '\n';
         skipSpaces();
-        boolean isHash = isLineStart && take(isHashPrompt ? Prompts.HASH : Prompts.HASH_BEFORE_WRAPPER) != null;
+        boolean isHash =
+                isLineStart && !isExact && take(isHashPrompt ? Prompts.HASH : Prompts.HASH_BEFORE_WRAPPER) != null;
         Matcher prompt = isLineStart ? take(Prompts.PROMPT) : null;
         if (prompt != null) {
             promptHost = Objects.requireNonNullElse(prompt.group("host"), "");
             keepsPaths |= prompt.group("windows") != null;
             isPowerShell |= prompt.group().startsWith("PS");
+            isCmd = prompt.group("windows") != null && !prompt.group().startsWith("PS");
+            isPowerShell &= !isCmd;
             skipSpaces();
         }
         Matcher assignment = take(POWERSHELL_ASSIGNMENT);
@@ -153,7 +211,8 @@ public final class ShellWords {
             add(assignment.group(1) + "=");
         }
         isPowerShell |= assignment != null || take(POWERSHELL_CALL) != null;
-        keepsPaths |= at(WINDOWS_COMMAND).lookingAt();
+        isCmd |= at(Ambiguities.CMD_STATEMENT).lookingAt();
+        keepsPaths |= isCmd || at(WINDOWS_COMMAND).lookingAt();
         return isHash;
     }
 
@@ -164,15 +223,23 @@ public final class ShellWords {
                 && isInWord
                 && position + 1 < text.length()
                 && " \t\r\n&|;>".indexOf(text.charAt(position + 1)) < 0;
+        if (isInUrl && isExact) {
+            position++;
+            add(Word.unknown("&").marked());
+            return "";
+        } else if (takeAmbiguous(false)) {
+            return "";
+        }
         Matcher operator = "|&;\n)".indexOf(c) < 0 || isInUrl ? null : take(OPERATOR);
         if (operator != null) {
             return operator.group();
         } else if ("\\`^".indexOf(c) >= 0 && take(CONTINUATION) != null) {
             return "";
-        } else if (c == '(' && !isInWord && words.isEmpty()) {
+        } else if (c == '(' && !isInWord && words.isEmpty() && !text.startsWith("((", position)) {
             position++;
             return "(";
         }
+        int start = position;
         switch (c) {
             case ' ', '\t', '\r' -> {
                 position++;
@@ -197,7 +264,22 @@ public final class ShellWords {
                 }
             }
         }
+        if (isExact && (c == '\'' || c == '"') && Ambiguities.hasPrompts(text.substring(start, position))) {
+            add(Word.unknown("> ").marked());
+        }
         return "";
+    }
+
+    /** In an exact reader, adds text as unknown if its meaning depends on the shell or the machine. */
+    private boolean takeAmbiguous(boolean isQuoted) {
+        if (!isExact || isPowerShell || !Ambiguities.mayStartWith(text.charAt(position))) {
+            return false;
+        }
+        Matcher ambiguous = take(Ambiguities.of(isCmd, keepsPaths, isQuoted));
+        if (ambiguous != null) {
+            add(Word.unknown(ambiguous.group()).marked());
+        }
+        return ambiguous != null;
     }
 
     private void singleQuotes() throws UnsupportedSyntaxException {
@@ -219,6 +301,9 @@ public final class ShellWords {
         isInWord = true;
         String escapable = isPowerShell ? quote : "$`\\" + quote;
         while (hasNext() && (quote.isEmpty() || !text.startsWith(quote, position))) {
+            if (takeAmbiguous(true)) {
+                continue;
+            }
             if (text.startsWith("\\\n", position) || text.startsWith("\\\r\n", position)) {
                 take(CONTINUATION);
             } else if (text.charAt(position) == '\\'
@@ -236,6 +321,8 @@ public final class ShellWords {
         position += quote.length();
         if (isPowerShell && text.startsWith("\"", position)) {
             add("\"");
+        } else if (isExact && isCmd && text.startsWith("\"", position)) {
+            add(Word.unknown("\"\"").marked());
         }
     }
 
@@ -260,7 +347,10 @@ public final class ShellWords {
                 c == '$' ? take(VARIABLE) : c == '%' && keepsPaths && !isPowerShell ? take(CMD_VARIABLE) : null;
         if (variable != null) {
             String name = variable.group(1) != null ? variable.group(1) : variable.group(2);
-            Word value = name == null ? null : variables.get(name);
+            Word value = name == null ? null : valueOf(name);
+            if (isExact && takeDefault(variable.group(), value, isQuoted)) {
+                return;
+            }
             // An empty variable may have a default, as in ${A:-b}.
             boolean isUnknown = value == null
                     || (value.marked().isEmpty() && variable.group().contains(":"));
@@ -286,6 +376,36 @@ public final class ShellWords {
         } else {
             copy();
         }
+    }
+
+    /** In {@code A=1 B=$A}, the second assignment sees the first, which has not been applied yet. */
+    private @Nullable Word valueOf(String name) {
+        boolean isPending = isAssigning()
+                && words.stream().allMatch(Word::isAssignment)
+                && words.stream()
+                        .anyMatch(earlier -> earlier.name().replace("+", "").equals(name));
+        return isPending ? Word.unknown("$" + name) : variables.apply(name);
+    }
+
+    private boolean isAssigning() {
+        return new Word(word.substring(0, Math.min(word.length(), 100))).isAssignment()
+                && (words.isEmpty()
+                        || (words.getFirst().isAssignment() && words.getLast().isAssignment())
+                        || words.getFirst().text().matches("export|declare|readonly|local"));
+    }
+
+    /** Adds the default of {@code ${NAME:-default}} if it is plain and applies. */
+    private boolean takeDefault(String expansion, @Nullable Word value, boolean isQuoted)
+            throws UnsupportedSyntaxException {
+        Matcher parts = DEFAULT.matcher(expansion);
+        if (!parts.matches()
+                || (value != null
+                        && (!value.marked().isEmpty() || parts.group(1).isEmpty()))) {
+            return false;
+        }
+        boolean hasQuotes = parts.group(2) != null;
+        substitute(expanded(parts.group(hasQuotes ? 2 : 3)), isQuoted || hasQuotes);
+        return true;
     }
 
     /** Reads {@code $'a\n'}. It is unknown if it has a rare escape, or one that may not give text. */
@@ -321,12 +441,11 @@ public final class ShellWords {
         if (expandedChars > PastedScript.MAX_LENGTH) {
             throw new UnsupportedSyntaxException("$");
         }
-        boolean isAssigning = new Word(word.substring(0, Math.min(word.length(), 100))).isAssignment()
-                && (words.isEmpty()
-                        || words.getLast().isAssignment()
-                        || words.getFirst().text().equals("export"));
-        if (isQuoted || isPowerShell || isAssigning) {
+        if (isQuoted || isPowerShell || isAssigning()) {
             add(value.marked());
+            return;
+        } else if (isExact && Ambiguities.maySplitDifferently(value, variables.apply("IFS"))) {
+            add(Word.unknown(value.text()).marked());
             return;
         }
         boolean isUnknown = false;
@@ -372,6 +491,7 @@ public final class ShellWords {
         endWord();
         take(OUTPUT);
         isRedirected = true;
+        writesFile |= !at(DISCARDED).lookingAt();
         target = Target.OUTPUT_FILE;
     }
 
@@ -407,10 +527,13 @@ public final class ShellWords {
         hereEnd = last.end();
         String lines = text.substring(hereStart, last.start());
         lines = stripsTabs ? lines.replaceAll("(?md)^\\t+", "") : lines;
-        if (isLiteral) {
-            return new Word(lines);
-        }
+        return isLiteral ? new Word(lines) : expanded(lines);
+    }
+
+    /** Replaces the variables in text whose quotes are ordinary characters. */
+    private Word expanded(String lines) throws UnsupportedSyntaxException {
         ShellWords body = new ShellWords(lines, OperatingSystem.LINUX, false);
+        body.isExact = isExact;
         body.variables = variables;
         body.expandedChars = expandedChars;
         body.expandUntil("");

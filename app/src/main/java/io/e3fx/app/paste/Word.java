@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A word of a command line. It may have unknown parts, such as {@code $(date)}, a placeholder, or a variable that the
@@ -44,6 +45,13 @@ public record Word(String marked) {
             throw new UnsupportedSyntaxException(marked.split(MARK, -1)[1]);
         }
         return marked;
+    }
+
+    List<String> unknownParts() {
+        String[] parts = marked.split(MARK, -1);
+        return IntStream.range(0, parts.length / 2)
+                .mapToObj(i -> parts[2 * i + 1])
+                .toList();
     }
 
     /** Whether the word starts with an unknown part, so that it could be any option. */

@@ -28,7 +28,8 @@ public final class LossesView extends VBox {
     public void show(Losses losses) {
         getChildren().clear();
         for (Loss loss : losses.names().keySet()) {
-            getChildren().add(message(losses.describe(loss, texts)));
+            String text = losses.describe(loss, texts);
+            getChildren().add(loss == Loss.OTHER_LINE ? Nodes.paragraph(text, "remark") : message(text));
             List<String> names = losses.fullList(loss, texts);
             if (!names.isEmpty()) {
                 ListView<String> list = new Controls(texts, "import").list("skipped", Labeled::setText);

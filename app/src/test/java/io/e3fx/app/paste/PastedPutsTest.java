@@ -33,7 +33,7 @@ class PastedPutsTest {
                 #!/bin/bash
                 export ETCDCTL_API=3 P=/app
 
-                # docker exec etcd etcdctl put /old 1
+                # docker exec etcd etcdctl del /old
                 $ etcdctl --endpoints localhost:2379 put $P/a \\
                     'two
                 # lines' # comment
@@ -50,7 +50,20 @@ class PastedPutsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "etcdctl del a",
+                "etcdctl txn <<EOF\n\nput k v\n\n\nEOF",
+                "# etcdctl put a v",
+                "$CTL put k v",
+                "etcdctl $FLAGS put k v",
+                "x=$(etcdctl put k v)",
+                "etcdctl put k 'a\n> b'",
+                "etcdctl put k ~/a",
+                "etcdctl put k http://h?a=1&b=2",
+                "etcdctl put k ${HOME:-/a}",
+                "hint: |\n  etcdctl put k v",
+                "hint:\n  etcdctl put k v",
+                "hint: first; etcdctl put k v",
+                "C:\\etcd>etcdctl put k \"\\\\nas\\logs\"",
+                "C:\\etcd>etcdctl put k 'v'",
                 "etcdctl put k v --lease=1",
                 "etcdctl put --lease 1 k v",
                 "etcdctl set k v --ttl 5",
@@ -67,22 +80,102 @@ class PastedPutsTest {
                 "etcdctl put k $'\\x00'",
                 "etcdctl put k $'\\xff'",
                 "etcdctl get k || etcdctl put k v",
-                "echo etcdctl put k v",
+                "retry etcdctl put k v",
                 "if true; then etcdctl put k v; fi",
                 "etcdctl put z replaced",
-                "Here's the rest:",
-                "run these in bash",
-                "set k v",
-                "OK"
+                "set k v"
             })
-    void skipsAnyOtherLineByNumber(String line) throws Exception {
+    void countsASkippedPutByItsLine(String line) throws Exception {
         var found = read("etcdctl put a \\\n 1\n" + line + "\netcdctl put z 2");
 
         assertThat(keys(found)).containsExactly("a=1", "z=2");
-        assertThat(found.losses().names().get(Loss.LINE))
+        assertThat(found.losses().names().get(Loss.PUT))
                 .singleElement()
                 .asString()
-                .startsWith("line 3 (");
+                .containsPattern("^lines? 3 ");
+    }
+
+    @Test
+    void onlyCountsLinesThatWriteNothing() throws Exception {
+        var found = read("""
+                set -e
+                echo etcdctl put a 2
+                Here's the rest:
+                run these in bash
+                etcdctl put a 1
+                OK
+                etcdctl get a
+                # use etcdctl put for more
+                """);
+
+        assertThat(keys(found)).containsExactly("a=1");
+        assertThat(found.losses().describe(Texts.load())).containsExactly("6 lines without a put are ignored.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "etcdctl put k 'a > b' 2>/dev/null",
+                "etcdctl put k 'a > b' &>/dev/null || exit 1",
+                "etcdctl put k 'a > b' && echo done",
+                "etcdctl put k 'a > b' || { echo failed >&2; exit 1; }",
+                "etcdctl put k 'a > b' || die failed",
+                "    etcdctl put k 'a > b'",
+                "V=${V:-\"a > b\"}\netcdctl put ${K:-k} \"$V\"",
+                "K=k\netcdctl put ${K:-other} 'a > b'",
+                "if true; then\n  echo hello\nfi\netcdctl put k 'a > b'",
+                "bash other.sh\nsh -c \"etcdctl put k 'a > b'\" || exit 1",
+                "C:\\etcd>etcdctl put k \"a > b\" >nul"
+            })
+    void takesOrdinaryPuts(String lines) throws Exception {
+        var found = read("set -eu\ndie() { exit 1; }\n" + lines + "\netcdctl put z 2");
+
+        assertThat(keys(found)).containsExactly("k=a > b", "z=2");
+        assertThat(found.losses().count(Loss.PUT)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "put() { etcdctl put \"/staging$1\" \"$2\"; }\nput k v",
+                "alias put='etcdctl put /staging'\nput k",
+                "function etcdctl {\n  echo \"$@\"\n}\netcdctl put k v",
+                "exit 0\netcdctl put a 2",
+                "[ -f seeded ] && exit\netcdctl put k v",
+                "set -e\ngrep -q new state\netcdctl put k v",
+                ". ./env.sh\netcdctl put k ${V:-v}"
+            })
+    void skipsPutsThatMayMeanSomethingElse(String lines) throws Exception {
+        var found = read("etcdctl put a 1\n" + lines);
+
+        assertThat(keys(found)).containsExactly("a=1");
+        assertThat(found.losses().count(Loss.PUT)).isPositive();
+    }
+
+    @Test
+    void takesBackAPutThatASkippedLineMayChange() throws Exception {
+        var found = read("""
+                ROOT=/n
+                etcdctl put /a 1; etcdctl put /b 1; etcdctl put /n/1 1
+                for i in 1 2; do etcdctl put $ROOT/$i 2; done
+                etcdctl del /b
+                """);
+
+        assertThat(keys(found)).containsExactly("/a=1");
+        assertThat(found.losses().names().get(Loss.PUT))
+                .hasSize(3)
+                .startsWith("line 2 (line 3, which is skipped, may change /n/1)");
+    }
+
+    @Test
+    void skipsOtherAddressesIfTheScriptTellsThemApart() throws Exception {
+        String other = "\netcdctl --endpoints prod:2379 put a 2\netcdctl --endpoints prod:2379 put b 2";
+
+        assertThat(keys(read(other))).containsExactly("a=2", "b=2");
+        assertThat(keys(read("etcdctl put a 1" + other))).containsExactly("a=1", "b=2");
+        assertThat(keys(read("etcdctl --endpoints 127.0.0.1:2379 put a 1" + other)))
+                .containsExactly("a=1");
+        assertThat(keys(read("ssh n1 etcdctl put c 1" + other))).isEmpty();
     }
 
     @ParameterizedTest
@@ -106,10 +199,7 @@ class PastedPutsTest {
         var found = read("etcdctl put a 1\netcdctl put b 'cut\netcdctl put c 3\n");
 
         assertThat(keys(found)).containsExactly("a=1");
-        assertThat(found.losses().names().get(Loss.LINE))
-                .singleElement()
-                .asString()
-                .startsWith("lines 2 to 3 (");
+        assertThat(found.losses().names().get(Loss.PUT)).hasSize(2).allMatch(put -> put.startsWith("lines 2 to 3 ("));
     }
 
     @Test
@@ -120,8 +210,9 @@ class PastedPutsTest {
     @Test
     void namesOtherTargetsAndHidesPasswords() throws Exception {
         var found = read("""
-                ssh n1 etcdctl set a 1
+                ssh n1
                 export ETCDCTL_ENDPOINTS=prod:2379
+                etcdctl set a 1
                 etcdctl put b 2
                 etcdctl --user root:secret del c
                 """);
@@ -129,7 +220,7 @@ class PastedPutsTest {
         assertThat(found.losses().names())
                 .containsEntry(Loss.OTHER_ADDRESS, List.of("n1 (ssh)", "prod:2379"))
                 .containsEntry(Loss.OTHER_API, List.of("v2"))
-                .containsEntry(Loss.LINE, List.of("line 4 (not a plain put: etcdctl --user\u2026)"));
+                .containsEntry(Loss.LINE, List.of("line 5 (not a plain put: etcdctl --user\u2026)"));
     }
 
     @Test

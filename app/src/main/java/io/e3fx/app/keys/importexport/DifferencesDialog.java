@@ -12,6 +12,8 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.formats.Loss;
+import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.Plan;
@@ -22,7 +24,6 @@ import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.BiConsumer;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBar;
 import javafx.scene.control.CheckBox;
@@ -36,13 +37,24 @@ import javafx.scene.layout.VBox;
 /** Asks for a source to compare with, shows the differences, and applies the selected ones. */
 final class DifferencesDialog extends RequestDialog {
 
+    /** Starts the task that applies the changes. */
+    interface Start {
+        /**
+         * Takes over the plan.
+         *
+         * @param subject a name for the task's title
+         * @param omitted a sentence that counts a script's skipped puts; may be empty
+         */
+        void accept(String subject, Plan plan, String omitted);
+    }
+
     private final ComparisonSide side;
     private final TreePlanner planner;
     private final DifferencesViewModel model;
     private final PageContext context;
     private final Texts texts;
     private final boolean isReadOnly;
-    private final BiConsumer<String, Plan> start;
+    private final Start start;
     private final TextField directory = new TextField();
     private final CheckBox includeTargetOnly;
     private final HazardsView hazards;
@@ -54,10 +66,8 @@ final class DifferencesDialog extends RequestDialog {
      * Creates the dialog.
      *
      * @param scope the initial scope, which the user can change
-     * @param start starts the task that applies the changes; receives a name for the task's title, and the plan
      */
-    DifferencesDialog(
-            Page page, ComparisonSide side, Scope scope, TreePlanner planner, BiConsumer<String, Plan> start) {
+    DifferencesDialog(Page page, ComparisonSide side, Scope scope, TreePlanner planner, Start start) {
         super(
                 page.host().window(),
                 side.isFixed() ? Icon.REVERT : Icon.COPY,
@@ -173,14 +183,20 @@ final class DifferencesDialog extends RequestDialog {
 
     @Override
     protected void send() {
-        if (model.stateProperty().get() instanceof State.Found && !isReadOnly) {
+        if (model.stateProperty().get() instanceof State.Found found && !isReadOnly) {
+            String omitted = skippedPuts(found.differences().losses());
             model.takePlan().ifPresent(plan -> {
                 close();
-                start.accept(side.subject(directory.getText().strip()), plan);
+                start.accept(side.subject(directory.getText().strip()), plan, omitted);
             });
             return;
         }
         compare();
+    }
+
+    private String skippedPuts(Losses losses) {
+        List<String> puts = losses.names().getOrDefault(Loss.PUT, List.of());
+        return puts.isEmpty() ? "" : texts.get("puts.result", losses.count(Loss.PUT), puts.getFirst());
     }
 
     private void compare() {

@@ -222,7 +222,7 @@ final class FileSide implements ComparisonSide {
                         keys, withHints(input.parse(), file, selected), naming, directory, kind, scope);
             } catch (InvalidFileException e) {
                 // Here, the user can select a format instead of renaming the file.
-                throw e.fault() == InvalidFileException.Fault.UNKNOWN
+                throw e.fault() == InvalidFileException.Fault.UNKNOWN || e.fault() == InvalidFileException.Fault.SCRIPT
                         ? new InvalidFileException(InvalidFileException.Fault.UNKNOWN_TEXT)
                         : e;
             }

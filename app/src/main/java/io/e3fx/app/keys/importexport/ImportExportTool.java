@@ -281,12 +281,15 @@ public final class ImportExportTool implements Tool {
                 page.cluster().access(),
                 OperationCommands.limits(),
                 page.context().clock());
-        DifferencesDialog dialog = new DifferencesDialog(page, side, scope, planner, (subject, plan) -> {
+        DifferencesDialog dialog = new DifferencesDialog(page, side, scope, planner, (subject, plan, omitted) -> {
             if (side.isFixed()) {
                 page.cluster().readLive();
             }
             operations.run(
-                    new TaskLabel(activity, subject), plan, page.cluster().editor()::reload);
+                    new TaskLabel(activity, subject),
+                    plan,
+                    omitted,
+                    page.cluster().editor()::reload);
         });
         dialog.show();
         return dialog;

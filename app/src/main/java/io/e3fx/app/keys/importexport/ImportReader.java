@@ -25,9 +25,6 @@ record ImportReader(Format format, boolean isV2, TabAddresses addresses, Message
         COMMANDS
     }
 
-    /** An indented command, or one that follows a table's header, may be part of a value. */
-    private static final Pattern SCRIPT = Pattern.compile("(?md)^(?![\\s\"{]).*etcdctl");
-
     /** How JSON, CSV or YAML begins. */
     private static final Pattern DATA = Pattern.compile("[{\\[]|key,|---|(?!.*etcdctl).*:(\\s|$)");
 
@@ -52,18 +49,10 @@ record ImportReader(Format format, boolean isV2, TabAddresses addresses, Message
         if (text.isBlank()) {
             throw new InvalidFileException(InvalidFileException.Fault.EMPTY_TEXT);
         }
-        if (format == Format.COMMANDS) {
-            return commands(text);
-        }
-        boolean mayBeScript = !text.startsWith("key,") && SCRIPT.matcher(text).find();
-        if (format != Format.DETECT || !mayBeScript) {
-            return new ImportSource.Text(text, fileFormat());
-        }
-        ImportSource.Parsed puts = commands(text);
-        if (puts.entries().isEmpty()) {
-            throw new InvalidFileException(InvalidFileException.Fault.UNKNOWN_TEXT);
-        }
-        return puts;
+        boolean isScript = format == Format.DETECT
+                ? !text.startsWith("key,") && PastedPuts.isScript(text)
+                : format == Format.COMMANDS;
+        return isScript ? commands(text) : new ImportSource.Text(text, fileFormat());
     }
 
     private ImportSource.Parsed commands(String text) throws InvalidFileException {

@@ -190,11 +190,16 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     /** Applies a plan as a task, and closes it. Asks first if it will not fit the quota, or the cluster is production. */
     public void run(TaskLabel label, Plan plan, Runnable whenAllDone) {
+        run(label, plan, "", whenAllDone);
+    }
+
+    /** Runs a plan that lacks a part of its source. The result is a warning that ends with {@code omitted}, if not empty. */
+    public void run(TaskLabel label, Plan plan, String omitted, Runnable whenAllDone) {
         page.safeguard()
                 .beforeWriting(
                         plan.size().growth(),
-                        () -> run(label, plan.tally(), applying(plan, /* ignoresQuota= */ false), whenAllDone),
-                        () -> run(label, plan.tally(), applying(plan, /* ignoresQuota= */ true), whenAllDone));
+                        () -> run(label, plan.tally(), applying(plan, /* ignoresQuota= */ false), omitted, whenAllDone),
+                        () -> run(label, plan.tally(), applying(plan, /* ignoresQuota= */ true), omitted, whenAllDone));
     }
 
     Function<KeyAccess, Job> applying(Plan plan, boolean ignoresQuota) {
@@ -209,16 +214,26 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     /** Runs a job as a task and records all its changes as one journal entry. */
     public void run(
             TaskLabel label, KeyTally planned, Function<? super JournaledKeys, Job> work, Runnable whenAllDone) {
+        run(label, planned, work, "", whenAllDone);
+    }
+
+    private void run(
+            TaskLabel label,
+            KeyTally planned,
+            Function<? super JournaledKeys, Job> work,
+            String omitted,
+            Runnable whenAllDone) {
         if (page.safeguard().mayWrite()) {
             page.gate()
                     .confirm(
                             Impact.of(planned),
                             texts.confirmation(label, planned),
-                            () -> start(label, work, whenAllDone));
+                            () -> start(label, work, omitted, whenAllDone));
         }
     }
 
-    private void start(TaskLabel label, Function<? super JournaledKeys, Job> work, Runnable whenAllDone) {
+    private void start(
+            TaskLabel label, Function<? super JournaledKeys, Job> work, String omitted, Runnable whenAllDone) {
         JournaledKeys keys = access.asOneEntry(label);
         boolean isStarted = tasks.start(
                 label,
@@ -227,7 +242,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                     if (label.activity() == Activity.MOVE) {
                         changes.setMoving(false);
                     }
-                    showResult(label, report, keys.entryNumber());
+                    showResult(label, report, omitted, keys.entryNumber());
                     if (report.isAllDone()) {
                         whenAllDone.run();
                     }
@@ -243,9 +258,9 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         return LIMITS;
     }
 
-    private void showResult(TaskLabel label, TaskReport report, long number) {
-        String message = texts.result(label, report);
-        if (report.isAllDone()) {
+    private void showResult(TaskLabel label, TaskReport report, String omitted, long number) {
+        String message = context.texts().join(texts.result(label, report), omitted);
+        if (report.isAllDone() && omitted.isEmpty()) {
             done(message, number);
         } else if (report.doneCount() > 0 && canUndo(number)) {
             host.warn(

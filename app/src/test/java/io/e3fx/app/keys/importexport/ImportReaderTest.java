@@ -26,6 +26,9 @@ class ImportReaderTest {
             strings = {
                 "{\"a/b\": \"etcdctl put c d\"}",
                 "a:\n  b: |-\n    etcdctl put c d\n",
+                "a:\n  b: run etcdctl put c d\n",
+                "a/b: >\n  etcdctl put c d\n",
+                "    etcdctl put a/b 1\n",
                 "key,value\na/b,etcdctl put c d",
                 "Seed:\netcdctl put a/b 'x: 1'\n"
             })

@@ -61,6 +61,8 @@ public final class InvalidFileException extends Exception {
         NOT_TEXT,
         /** Neither the file's name nor its content identifies a format. Message argument: the file name. */
         UNKNOWN,
+        /** The file is a shell script, which only the app reads. */
+        SCRIPT,
         /** The file is a v2 API response, which cannot be imported. */
         V2_RESPONSE,
         /** The file is etcdctl's output with {@code -w fields} or {@code -w protobuf}. */

@@ -31,6 +31,11 @@ public final class KeyFiles {
     /** Matches a comment, or an array of objects. */
     private static final Pattern JSON_START = Pattern.compile("\\s*(/[/*]|\\[\\s*[{\\]/])");
 
+    private static final int MAX_SCRIPT_START_CHARS = 8192;
+
+    private static final Pattern SCRIPT =
+            Pattern.compile("\\A#!/|(?m)^ *(\\$ )?(\\w+=\\S* ){0,9}etcdctl (\\S+ ){0,20}(put|set) ");
+
     /** Matches a line such as {@code error=Failed: try again}, which is also valid YAML. */
     private static final Pattern SETTING = Pattern.compile("(?m)^[^\\s#:=][^:=\\n]*=");
 
@@ -158,7 +163,7 @@ public final class KeyFiles {
             rejectEtcdctlOutput(source);
             TextFile text = new TextFile(source);
             if (format.isEmpty() && !startsLikeJson(text)) {
-                throw new InvalidFileException(Fault.UNKNOWN_INPUT);
+                throw new InvalidFileException(isScript(text) ? Fault.SCRIPT : Fault.UNKNOWN_INPUT);
             }
             parse(text, format.orElse(FileFormat.NESTED_JSON), separator, entries);
         } catch (IOException e) {
@@ -175,6 +180,9 @@ public final class KeyFiles {
         }
         if (!isLineBased && text.startsWith('`')) {
             throw new InvalidFileException(Fault.CODE_FENCE);
+        }
+        if (format == FileFormat.NESTED_JSON && !startsLikeJson(text) && isScript(text)) {
+            throw new InvalidFileException(Fault.SCRIPT);
         }
         if (format != FileFormat.YAML) {
             entries.options().requireDocuments(1);
@@ -213,7 +221,17 @@ public final class KeyFiles {
         if (name.endsWith(".tsv") || (name.endsWith(".txt") && CsvFile.hasHeader(text))) {
             return FileFormat.CSV;
         }
+        if (name.endsWith(".sh") || isScript(text)) {
+            throw new InvalidFileException(Fault.SCRIPT);
+        }
         throw new InvalidFileException(Fault.UNKNOWN, fileName);
+    }
+
+    private static boolean isScript(TextFile text) throws IOException {
+        try (BufferedReader in = text.open()) {
+            CharBuffer start = CharBuffer.allocate(MAX_SCRIPT_START_CHARS);
+            return in.read(start) > 0 && SCRIPT.matcher(start.flip()).find();
+        }
     }
 
     private static boolean startsLikeJson(TextFile text) throws IOException {

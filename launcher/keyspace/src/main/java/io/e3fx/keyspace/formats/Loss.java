@@ -2,6 +2,8 @@ package io.e3fx.keyspace.formats;
 
 /** A kind of data loss in an import or export. */
 public enum Loss {
+    /** A put of a script is not taken. The name of this loss has its line number and the reason. It is reported first. */
+    PUT,
     /** The key is transferred without its TTL. */
     TTL,
     /** The key is omitted because the format cannot represent its bytes or its nesting depth. */
@@ -78,12 +80,14 @@ public enum Loss {
     REPEATED_DIRECTORY,
     /** A list has more items at the destination than in the file. They stay, starting with the named one. */
     LEFTOVER_ITEMS,
-    /** A line of a script is skipped. The name of this loss has its number and the reason. */
+    /** Another command of a script that may write is skipped. The name of this loss has its number and the reason. */
     LINE,
     /** A command names an address or a machine, which is ignored. */
     OTHER_ADDRESS,
     /** A command is for the other API. The only name of this loss is that API. */
     OTHER_API,
+    /** A line of a script is ignored, because it writes nothing. The name of this loss is its number. */
+    OTHER_LINE,
     /** The file has no keys. */
     NO_KEYS,
     /** Metadata of Git, the Finder or a Kubernetes volume is skipped. */

@@ -213,6 +213,9 @@ class KeyFilesTest {
         assertRejected("x.properties", "a=1\na=2\n", Fault.DUPLICATE_KEY, "a", 2);
         assertRejected("x.properties", "a=\\u00\n", Fault.ESCAPE, 1);
         assertRejected("x.conf", "a 1\n", Fault.UNKNOWN, "x.conf");
+        assertRejected("seed.sh", "$CTL put a 1\n", Fault.SCRIPT);
+        assertRejected("seed", "set -e\netcdctl --endpoints a:1 put a 1\n", Fault.SCRIPT);
+        assertRejected("seed.json", "#!/bin/sh\n", Fault.SCRIPT);
     }
 
     @Test

@@ -1,0 +1,171 @@
+package io.e3fx.app.paste;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Follows a script's blocks, {@code &&}, {@code ||} and exits, to tell whether its next statement runs. It evaluates no
+ * condition. Confined to one thread.
+ */
+final class Flow {
+
+    /** Whether a statement runs exactly once, in the script's own shell. */
+    enum Reach {
+        ALWAYS,
+        MAYBE,
+        NEVER;
+
+        Reach atMost(Reach other) {
+            return compareTo(other) > 0 ? this : other;
+        }
+    }
+
+    /**
+     * An open block.
+     *
+     * @param isRepeated whether it is, or is inside, a loop or a function
+     * @param isSkipped whether it follows {@code ||} after a success
+     */
+    private record Block(
+            String end, Reach reach, boolean isRepeated, boolean isSkipped, Optional<ScriptFunction> function) {}
+
+    private static final Map<String, String> BLOCK_ENDS = Map.of(
+            "if", "fi", "case", "esac", "for", "done", "select", "done", "while", "done", "until", "done", "{", "}",
+            "(", ")");
+    private static final Set<String> OPERATORS = Set.of("&&", "||", "|", "|&");
+
+    private final Deque<Block> blocks = new ArrayDeque<>();
+    private Optional<ScriptFunction> declared = Optional.empty();
+    private Reach rest = Reach.ALWAYS;
+    private String operator = "";
+    private boolean hasSucceeded;
+    private boolean isNegated;
+    private boolean isCondition;
+    private boolean stopsOnError;
+    private boolean hasTested;
+
+    Reach reach() {
+        Reach reach = blocks.isEmpty() ? rest : blocks.getFirst().reach();
+        if (isSkipped()) {
+            return Reach.NEVER;
+        }
+        boolean isCertain = operator.isEmpty() || (operator.equals("&&") && hasSucceeded);
+        return isCertain ? reach : reach.atMost(Reach.MAYBE);
+    }
+
+    private boolean isSkipped() {
+        return operator.equals("||") && hasSucceeded;
+    }
+
+    boolean isAfterExit() {
+        return rest != Reach.ALWAYS;
+    }
+
+    boolean isAfterPipe() {
+        return operator.equals("|") || operator.equals("|&");
+    }
+
+    /** Whether the next statement starts a new list, outside all blocks. */
+    boolean isAtTop() {
+        return blocks.isEmpty() && operator.isEmpty();
+    }
+
+    /** Whether the next statement may run at another time, when variables have other values. */
+    boolean isRepeated() {
+        return !blocks.isEmpty() && blocks.getFirst().isRepeated();
+    }
+
+    /** Whether a closing parenthesis ends a pattern of {@code case}. */
+    boolean isInCase() {
+        return !blocks.isEmpty() && blocks.getFirst().end().equals("esac");
+    }
+
+    /** Returns the function whose body is being read. */
+    Optional<ScriptFunction> function() {
+        return blocks.isEmpty() ? Optional.empty() : blocks.getFirst().function();
+    }
+
+    boolean hasSucceeded() {
+        return hasSucceeded && !isAfterExit();
+    }
+
+    /** Whether the script has had a test or an exit, so that its own status may be a failure. */
+    boolean mayFail() {
+        return hasTested || isAfterExit();
+    }
+
+    /** Makes the next block the body of a function. */
+    void declare(ScriptFunction function) {
+        declared = Optional.of(function);
+    }
+
+    /** Follows a word at the start of a statement. Returns whether it has closed a block. */
+    boolean follow(String word) {
+        isNegated |= word.equals("!");
+        if (Set.of("if", "elif", "while", "until", "then", "do").contains(word)) {
+            isCondition = !word.equals("then") && !word.equals("do");
+        }
+        String end = BLOCK_ENDS.get(word);
+        if (end != null) {
+            boolean repeats = isRepeated() || declared.isPresent() || end.equals("done");
+            blocks.push(new Block(end, reach().atMost(Reach.MAYBE), repeats, isSkipped(), declared.or(this::function)));
+            declared = Optional.empty();
+            operator = "";
+        } else if (!blocks.isEmpty() && word.equals(blocks.getFirst().end())) {
+            hasSucceeded = blocks.pop().isSkipped();
+            operator = "";
+            return true;
+        }
+        return false;
+    }
+
+    /** Records the status of a statement that has words. */
+    void ran(boolean succeeds) {
+        boolean isCertain = succeeds && !isNegated && !isAfterPipe();
+        hasSucceeded = isSkipped() || (isCertain && (hasSucceeded || !operator.equals("&&")));
+        isNegated = false;
+        operator = "";
+    }
+
+    /** Follows what has ended a statement. An operator stays in force across empty lines. */
+    void end(String end) {
+        if (OPERATORS.contains(end)) {
+            operator = end;
+        } else if (end.equals("(") || end.equals(")")) {
+            follow(end);
+        }
+    }
+
+    /** Follows {@code set -e}. */
+    void stopOnError() {
+        stopsOnError = true;
+    }
+
+    /** Follows a statement that is there to fail at times. After {@code set -e}, that may end the script. */
+    void test(String end) {
+        if (reach() == Reach.NEVER) {
+            return;
+        }
+        hasTested = true;
+        function().ifPresent(function -> function.mayFail = true);
+        boolean isChecked = isCondition || end.equals("&&") || end.equals("||");
+        if (stopsOnError
+                && (!isChecked || blocks.stream().anyMatch(block -> block.end().equals(")")))) {
+            exit(Reach.MAYBE);
+        }
+    }
+
+    void exit(Reach certainty) {
+        Reach reach = reach().atMost(certainty);
+        if (reach == Reach.NEVER) {
+            return;
+        } else if (function().isPresent()) {
+            function().get().mayExit = true;
+        } else {
+            rest = rest.atMost(reach == Reach.ALWAYS ? Reach.NEVER : Reach.MAYBE);
+        }
+    }
+}

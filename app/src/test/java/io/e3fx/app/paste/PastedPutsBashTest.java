@@ -1,0 +1,160 @@
+package io.e3fx.app.paste;
+
+import static io.e3fx.testkit.ExternalProgram.BASH;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.keyspace.formats.ImportSource;
+import io.e3fx.keyspace.formats.Loss;
+import io.e3fx.testkit.Needs;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs random scripts in bash, with a stand-in for etcdctl that only records, and compares what a paste offers. */
+@Needs(BASH)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX bash")
+class PastedPutsBashTest {
+
+    /** Rejects wrong arguments, except after {@code set -e}, where the reader assumes that commands succeed. */
+    private static final String ETCDCTL = """
+            #!/bin/sh
+            address=%s status=${REJECTED:-1}
+            case $1 in --endpoints=*) address=${1#*=}; shift;; esac
+            case $1$# in
+            put2) value=$(cat; echo .); set -- put "$2" "${value%%.}"; [ -n "$3" ] || exit $status;;
+            put3 | del2 | del3) ;;
+            *) exit $status;;
+            esac
+            [ -n "$2" ] || exit $status
+            printf '%%s\\000%%s\\000%%s\\000%%s\\000' "$address" "$1" "$2" "$3" >&9
+            """.formatted(RandomScript.OWN);
+
+    /** The pipe stays open until a script's background jobs have ended. */
+    private static final String RUN_ALL =
+            "for s in *.sh; do \"$BASH\" \"$s\" 9>&1 >/dev/null 2>&1 </dev/null | cat >\"$s.log\"; done";
+
+    private static final Pattern LINES = Pattern.compile("lines? (\\d+)(?: to (\\d+))?");
+
+    private record Call(boolean isHere, boolean isPut, String key, String value) {}
+
+    @TempDir
+    Path folder;
+
+    private final Texts texts = Texts.load();
+
+    @Test
+    void offersWhatBashLeavesAndCountsEveryOtherPut() throws Exception {
+        long first = Long.getLong("e3fx.scripts.seed", 1);
+        int count = Integer.getInteger("e3fx.scripts.seeds", 80);
+        for (long seed = first; seed < first + count; seed++) {
+            Files.writeString(folder.resolve(seed + ".sh"), RandomScript.of(seed));
+        }
+        runAll(count);
+
+        SoftAssertions softly = new SoftAssertions();
+        int offeredCount = 0;
+        for (long seed = first; seed < first + count; seed++) {
+            offeredCount += check(seed, softly);
+        }
+        softly.assertAll();
+        assertThat(offeredCount).as("the offered keys").isGreaterThan(count / 2);
+    }
+
+    private void runAll(int count) throws Exception {
+        Path bin = Files.createDirectory(folder.resolve("bin"));
+        assertThat(Files.writeString(bin.resolve("etcdctl"), ETCDCTL).toFile().setExecutable(true))
+                .isTrue();
+        ProcessBuilder builder = new ProcessBuilder(BASH.path(), "-c", RUN_ALL)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("output").toFile());
+        builder.environment().clear();
+        builder.environment().putAll(Map.of("PATH", bin + ":" + System.getenv("PATH"), "HOME", "/home"));
+        Process bash = builder.start();
+        try {
+            assertThat(bash.waitFor(60L + count, TimeUnit.SECONDS)).isTrue();
+        } finally {
+            bash.descendants().forEach(ProcessHandle::destroyForcibly);
+            bash.destroyForcibly();
+        }
+    }
+
+    /** Returns the number of offered keys. */
+    private int check(long seed, SoftAssertions softly) throws Exception {
+        String script = RandomScript.of(seed);
+        ImportSource.Parsed parsed =
+                PastedPuts.read(script, false, new TabAddresses(Endpoint.parseList(RandomScript.OWN)), texts);
+        Map<String, String> offered = new HashMap<>();
+        parsed.entries()
+                .forEach(key -> offered.put(key.name().text(), key.value().text()));
+        List<Call> calls = calls(seed);
+        Map<String, String> left = parsed.losses().count(Loss.OTHER_ADDRESS) > 0 ? left(calls, false) : new HashMap<>();
+        left.putAll(left(calls, true));
+        offered.forEach((key, value) -> softly.assertThat(value)
+                .as("%s with seed %d:%n%s", key, seed, script)
+                .isEqualTo(left.get(key)));
+        List<String> skipped = parsed.losses().names().getOrDefault(Loss.PUT, List.of());
+        for (Call call : calls) {
+            if (call.isPut() && !call.value().equals(offered.get(call.key()))) {
+                softly.assertThat(isListed(call, script, skipped))
+                        .as("%s in %s with seed %d:%n%s", call, skipped, seed, script)
+                        .isTrue();
+            }
+        }
+        return offered.size();
+    }
+
+    private List<Call> calls(long seed) throws Exception {
+        String[] fields = Files.readString(folder.resolve(seed + ".sh.log")).split("\0", -1);
+        List<Call> calls = new ArrayList<>();
+        for (int i = 0; i + 4 < fields.length; i += 4) {
+            calls.add(new Call(
+                    fields[i].equals(RandomScript.OWN), fields[i + 1].equals("put"), fields[i + 2], fields[i + 3]));
+        }
+        return calls;
+    }
+
+    private static Map<String, String> left(List<Call> calls, boolean isHere) {
+        Map<String, String> keys = new HashMap<>();
+        for (Call call : calls) {
+            if (call.isHere() != isHere) {
+                continue;
+            }
+            if (call.isPut()) {
+                keys.put(call.key(), call.value());
+            } else if (call.key().equals("--prefix")) {
+                keys.keySet().removeIf(key -> key.startsWith(call.value()));
+            } else {
+                keys.remove(call.key());
+            }
+        }
+        return keys;
+    }
+
+    /** Whether a skipped put names the line that has the call's tag. Any will do if a function has dropped the tag. */
+    private static boolean isListed(Call call, String script, List<String> skipped) {
+        Matcher tag = RandomScript.TAG.matcher(call.key() + " " + call.value());
+        if (!tag.find()) {
+            return !skipped.isEmpty();
+        }
+        int line = script.substring(0, script.indexOf(tag.group())).split("\n", -1).length;
+        return skipped.stream()
+                .map(LINES::matcher)
+                .filter(Matcher::lookingAt)
+                .anyMatch(range -> Integer.parseInt(range.group(1)) <= line
+                        && line <= Integer.parseInt(range.group(range.group(2) == null ? 1 : 2)));
+    }
+}

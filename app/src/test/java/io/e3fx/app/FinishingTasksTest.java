@@ -6,10 +6,13 @@ import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.ApiVersion;
 import io.e3fx.testkit.TestCluster;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -147,12 +150,7 @@ class FinishingTasksTest extends EditorWindow {
         connect();
         long revision = cluster.revision();
 
-        driver.choose(SearchTool.OPEN);
-        driver.type("hunter2");
-        driver.advance(Duration.ofSeconds(1));
-        driver.click("#search-values");
-        driver.click("#search-replace");
-        driver.type("s3$cret\n");
+        replaceInResults("hunter2", "s3$cret");
         driver.expect("the key that is left out", () -> driver.shows("The value has no match"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("Replace in 3 values");
@@ -167,6 +165,48 @@ class FinishingTasksTest extends EditorWindow {
                         "/cart/url", "pg://app:s3$cret@db\r\n",
                         "/pay/password", "s3$cret",
                         "/notes/hunter2", "retired"));
+    }
+
+    @Test
+    void replaceKeepsASelectedCharsetAndLeavesADraftAlone() {
+        Charset charset = Charset.forName("GB18030");
+        String value = Base64.getEncoder().encodeToString("old 北京".getBytes(charset));
+        callKv("put", "{\"key\":\"L2E=\",\"value\":\"" + value + "\"}");
+        put("/b", "old");
+        connect();
+        focusKey("/a");
+        selectCharset(charset);
+        focusKey("/b");
+        driver.press(KeyCode.SHORTCUT, KeyCode.END);
+        driver.type("er");
+
+        replaceInResults("old", "new");
+        driver.expect("the draft", () -> driver.showsPartly("It has a draft") && driver.showsPartly("earlier draft"));
+        driver.click("Replace in 1 value");
+        driver.click("#dialog-action");
+
+        assertThat(stored("/a")).isEqualTo("new 北京".getBytes(charset));
+        assertThat(get("/b")).isEqualTo("older");
+    }
+
+    @Test
+    void replaceInV2OnlyMakesDrafts() {
+        cluster.putV2("/a", "old");
+        openPage(ApiVersion.V2);
+
+        replaceInResults("old", "new");
+
+        driver.expect("the draft", () -> driver.showsToast("Created 1 draft"));
+        assertThat(cluster.http("GET", "/v2/keys/a", "")).contains("\"old\"");
+    }
+
+    private void replaceInResults(String old, String by) {
+        driver.choose(SearchTool.OPEN);
+        driver.type(old);
+        driver.advance(Duration.ofSeconds(1));
+        driver.click("#search-values");
+        driver.click("#search-replace");
+        driver.type(by + "\n");
     }
 
     private void previewRestoreOf(long revision) {

@@ -78,11 +78,15 @@ class LocalControlsTest extends KitWindow {
                         .queryLabeled()
                         .getText()
                         .contains(endpoint));
-        assertThat(driver.shows("Use default in a terminal")).isTrue();
-        driver.click("etcdctl");
-        assertThat(driver.showsPartly("env default --api 3")).isTrue();
-        driver.click("curl for v2");
-        assertThat(driver.showsPartly("env default --api 2")).isTrue();
+        if (shown.equals(cluster)) {
+            assertThat(driver.shows("Use default in a terminal")).isTrue();
+            driver.click("etcdctl");
+            assertThat(driver.showsPartly("env default --api 3")).isTrue();
+            driver.click("curl for v2");
+            assertThat(driver.showsPartly("env default --api 2")).isTrue();
+        } else {
+            assertThat(driver.count("#terminal-env")).isZero();
+        }
         driver.click("Close");
     }
 

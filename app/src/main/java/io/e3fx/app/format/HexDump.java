@@ -9,7 +9,7 @@ import java.util.HexFormat;
 public final class HexDump {
 
     /**
-     * The maximum number of bytes to dump. Every 16 bytes take a 64-character line, so a longer dump would be too long
+     * The maximum number of bytes to dump. Every 16 bytes take a 65-character line, so a longer dump would be too long
      * to read.
      */
     public static final int MAX_BYTES = 256 * 1024;

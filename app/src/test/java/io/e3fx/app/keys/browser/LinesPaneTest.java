@@ -2,7 +2,6 @@ package io.e3fx.app.keys.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Stream;
 import io.e3fx.app.keys.tree.KeyNodes;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.TreeLine;
@@ -16,6 +15,7 @@ import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.scene.AccessibleAction;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;

@@ -16,6 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
@@ -120,19 +121,19 @@ class FinishingTasksTest extends EditorWindow {
         driver.type(file + "\n");
         driver.expect("the preview", () -> driver.shows("Create 1 key, update 1 key"));
 
-        driver.click("/a");
+        clickRow("/a");
         driver.click("#preview-edit");
         replaceInPreview("staging", "prod");
         driver.expect("nothing to update", () -> driver.shows("Create 1 key"));
         replaceInPreview("}", "");
-        driver.click("/b");
+        clickRow("/b");
         replaceInPreview("same", "other");
         driver.expect("both edits", () -> driver.shows("Create 1 key, update 2 keys"));
         assertThat(driver.isUsable("#differences-directory")).isFalse();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
         driver.expect("the warning", () -> driver.showsPartly("The edited value of /a is not valid JSON"));
-        driver.click("/a");
+        clickRow("/a");
         driver.click("#preview-value");
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type("[]");
@@ -198,6 +199,14 @@ class FinishingTasksTest extends EditorWindow {
 
         driver.expect("the draft", () -> driver.showsToast("Created 1 draft"));
         assertThat(cluster.http("GET", "/v2/keys/a", "")).contains("\"old\"");
+    }
+
+    /** The table behind the dialog has the same keys. */
+    private void clickRow(String key) {
+        Node table = driver.usable("#differences-table").orElseThrow();
+        Node cell = driver.robot().from(table).lookup(key).query();
+        driver.robot().clickOn(cell);
+        driver.settle();
     }
 
     private void replaceInResults(String old, String by) {

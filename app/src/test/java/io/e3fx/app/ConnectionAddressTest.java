@@ -10,6 +10,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.testkit.MemberFlags;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import java.time.Duration;
@@ -40,7 +41,7 @@ class ConnectionAddressTest extends KitWindow {
         main().click("#connection-qa");
         expectBlocked(production);
 
-        driver.click(SWITCH);
+        main().click("#switch-cluster");
         driver.requireLive(ApiVersion.V3);
         restart(() -> {});
         tryToSave();
@@ -109,14 +110,14 @@ class ConnectionAddressTest extends KitWindow {
     }
 
     @Test
-    void signInAcceptsNeitherAnotherClusterNorItsPasswordAndIsLogged() throws Throwable {
+    void anotherClusterGetsThePasswordOnlyAfterTheSwitchWhichIsLogged() throws Throwable {
         cluster.enableAuth();
         connect("staging", () -> {
             driver.enter("#connect-user", "root");
             driver.enter("#connect-password", TestCluster.ROOT.password());
             driver.click("#connection-keychain");
         });
-        TestCluster production = kit.cluster();
+        TestCluster production = kit.cluster(1, MemberFlags.DEFAULT.withoutV2());
         production.enableAuth();
         production.changePassword("root", "live");
         Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
@@ -124,12 +125,21 @@ class ConnectionAddressTest extends KitWindow {
         try {
             restart(() -> forwardTo(production));
             driver.advance(Duration.ofSeconds(1));
-            driver.expect("the prompt", () -> driver.hasFocus("#accounts-password"));
-            driver.type("live\n");
+            expectBlocked(production);
+            main().close(main().tabs().getFirst());
+            main().chooseInRow("staging", "Edit\u2026");
+            driver.click("#connect-test");
+            driver.expect("the finding", () -> driver.showsPartly("not the cluster that this connection opened"));
+            driver.click("#connection-save");
+            main().click("#connection-staging");
+            driver.advance(Duration.ofSeconds(10));
             expectBlocked(production);
             assertThat(keychain.entries().values()).containsExactly(TestCluster.ROOT.password());
 
             driver.click(SWITCH);
+            driver.advance(Duration.ofSeconds(1));
+            driver.expect("the prompt", () -> driver.hasFocus("#accounts-password"));
+            driver.type("live\n");
             driver.requireLive(ApiVersion.V3);
             assertThat(keychain.entries().values()).containsExactly("live");
             production.members().getFirst().disconnectClients();
@@ -141,11 +151,11 @@ class ConnectionAddressTest extends KitWindow {
         assertThat(home.resolve("e3fx.log"))
                 .content()
                 .containsSubsequence(
-                        "INFO signed_in tab=1",
                         "INFO other_cluster tab=1",
-                        "INFO cluster_switched tab=1",
-                        "INFO connected tab=1",
-                        "INFO reconnected tab=1",
+                        "INFO cluster_switched tab=2",
+                        "INFO signed_in tab=2",
+                        "INFO connected tab=2",
+                        "INFO reconnected tab=2",
                         "INFO keychain_read_failed")
                 .doesNotContain("staging", "127.0.0.1", "ERROR id");
     }
@@ -169,6 +179,19 @@ class ConnectionAddressTest extends KitWindow {
         main().select(main().tabs().get(1));
         tryToSave();
         assertThat(get("/limit")).isEqualTo("new");
+    }
+
+    @Test
+    void typedAddressOfAReadOnlyConnectionOpensReadOnly() {
+        put("/limit", "ten");
+        connect("live", () -> driver.click("#connect-READ_ONLY"));
+        main().close(main().tabs().getFirst());
+
+        openAddress(cluster.url().replace("127.0.0.1", "localhost"));
+        tryToSave();
+
+        assertThat(get("/limit")).isEqualTo("ten");
+        assertThat(main().has("#read-only")).isTrue();
     }
 
     @Test
@@ -197,7 +220,9 @@ class ConnectionAddressTest extends KitWindow {
     private void expectBlocked(TestCluster other) {
         driver.expect("the banner", () -> driver.shows(SWITCH));
         tryToSave();
-        assertThat(other.traffic().takeRequests()).noneMatch(SentRequest::isWrite);
+        assertThat(other.traffic().takeRequests())
+                .noneMatch(SentRequest::isWrite)
+                .noneMatch(request -> request.login().isPresent());
     }
 
     private void tryToSave() {

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.e3fx.app.ConnectionOracle.Entry;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.messages.AuthenticateRequest;
 import io.e3fx.testkit.MemberFlags;
-import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javafx.application.Application;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Tab;
@@ -83,17 +84,33 @@ class ConnectionModelTest extends KitWindow {
             for (int number = 0; number < STEPS; number++) {
                 run(user.pick(steps()));
             }
-            run(new Step("release", 1, user::releaseAll));
-            run(new Step("save in each tab", 1, this::saveInEachTab));
+            saveEverywhere();
+            run(user.pick(stepsWithClosedTabs()));
+            run(user.pick(steps()));
+            run(user.pick(stepsWithClosedTabs()));
+            saveEverywhere();
         } catch (AssertionError | RuntimeException failure) {
             throw new AssertionError("seed " + seed + ": " + failure.getMessage() + "\n" + user.steps(), failure);
         }
     }
 
+    private void saveEverywhere() {
+        run(new Step("release", 1, user::releaseAll));
+        run(new Step("save in each tab", 1, this::saveInEachTab));
+    }
+
+    /** These come last, because they close the tabs in which the other steps meet. */
+    private List<Step> stepsWithClosedTabs() {
+        return List.of(
+                new Step("type the address of a closed tab", 1, () -> withSaved(this::typeAddressOfClosed)),
+                new Step("edit with the tab closed", 1, () -> withSaved(this::editClosed)),
+                new Step("share the port", 1, () -> withSaved(this::sharePort)));
+    }
+
     private List<Step> steps() {
         return Stream.of(
                         new Step("connect", 3, this::connectInDialog),
-                        new Step("connect by address", 1, this::connectByAddress),
+                        new Step("connect by address", 1, () -> connectByAddress(user.pick(sites))),
                         new Step("open", 1, () -> withSaved(this::openSaved)),
                         new Step("open slowly", 1, () -> withSaved(this::openSlowly)),
                         new Step("open from Recent", 2, this::openRecent),
@@ -249,14 +266,12 @@ class ConnectionModelTest extends KitWindow {
         }
     }
 
-    private void connectByAddress() {
-        ModelSite site = user.pick(sites);
+    private void connectByAddress(ModelSite site) {
         user.select(user.main().home());
         user.log("  the address of " + site);
         user.main().enter("#address", site.cluster.url());
         user.main().click("#connect");
-        oracle.open(
-                new Entry("", site.cluster.url(), site, "", false), user.main().selected());
+        oracle.open(oracle.typedAddress(site), user.main().selected());
     }
 
     /** The user does not wait for the cluster, and continues in another tab. */
@@ -449,7 +464,7 @@ class ConnectionModelTest extends KitWindow {
         user.respondAndCheck();
         openSaved(entry);
         Tab own = user.main().selected();
-        if (!title(own).equals(entry.name()) || !driver.shows("Live")) {
+        if (!isLive(entry)) {
             return;
         }
         // An unnamed tab, or a connection that has never opened, accepts any cluster.
@@ -472,10 +487,84 @@ class ConnectionModelTest extends KitWindow {
             saveInTabsOf(List.of(entry.site()));
         });
         assertThat(stranger.traffic().takeRequests())
-                .filteredOn(SentRequest::isWrite)
-                .as("writes to the other cluster")
+                .filteredOn(
+                        request -> request.isWrite() || request.message().orElse(null) instanceof AuthenticateRequest)
+                .as("writes and v3 logins to the other cluster")
                 .isEmpty();
         user.pause();
+    }
+
+    private void closeTabsOf(ModelSite site) {
+        user.releaseAll();
+        user.respondAndCheck();
+        user.main().tabs().stream().filter(tab -> oracle.leadsTo(tab, site)).forEach(this::close);
+        user.select(user.main().home());
+    }
+
+    private void typeAddressOfClosed(Entry entry) {
+        closeTabsOf(entry.site());
+        connectByAddress(entry.site());
+        user.respondAndCheck();
+        saveValue();
+    }
+
+    private void editClosed(Entry entry) {
+        openSaved(entry);
+        if (driver.hasWorkspace()) {
+            leaveDraft();
+        }
+        closeTabsOf(entry.site());
+        user.main().chooseInRow(entry.name(), "Edit\u2026");
+        change(user.form());
+        withSaved(each -> each.name().equals(entry.name()), this::openSaved);
+        saveValue();
+    }
+
+    /** The connection is marked as production and closed. Then another cluster is opened at its address. */
+    private void sharePort(Entry entry) {
+        closeTabsOf(entry.site());
+        openSaved(entry);
+        if (!isLive(entry)) {
+            return;
+        }
+        if (!isMarked()) {
+            driver.choose(AppCommand.PRODUCTION);
+        }
+        leaveDraft();
+        closeTabsOf(entry.site());
+        TestCluster stranger = kit.cluster(2);
+        stranger.put(ModelSite.KEY, "ten");
+        entry.site().replaceWith(stranger, () -> visit(entry.site()));
+        user.pause();
+        openSaved(entry);
+        if (isLive(entry)) {
+            assertThat(isMarked()).as("the mark after the port has returned").isTrue();
+            driver.choose(AppCommand.PRODUCTION);
+        }
+    }
+
+    /** The oracle takes an address for its site, so it must not see this tab. */
+    private void visit(ModelSite replaced) {
+        user.main().enter("#address", replaced.cluster.url());
+        user.main().click("#connect");
+        Tab visitor = user.main().selected();
+        assertThat(user.openKey()).as("the other cluster's key is open").isTrue();
+        assertThat(user.main().value()).as("the other cluster's value").contains("ten");
+        assertThat(isMarked()).as("the other cluster has the mark").isFalse();
+        if (user.main().has("#production-decline") && user.oneIn(2)) {
+            user.log("  Not production");
+            user.main().click("#production-decline");
+        }
+        user.main().close(visitor);
+        oracle.select(user.main().selected());
+    }
+
+    private boolean isLive(Entry entry) {
+        return title(user.main().selected()).equals(entry.name()) && driver.shows("Live");
+    }
+
+    private boolean isMarked() {
+        return driver.workspace().getPseudoClassStates().contains(PseudoClass.getPseudoClass("production"));
     }
 
     private void hold(ModelSite site) {

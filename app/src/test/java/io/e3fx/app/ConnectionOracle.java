@@ -117,6 +117,14 @@ final class ConnectionOracle {
         savedNames.remove(name);
     }
 
+    /** Returns the connection of a typed address, which is read-only if a saved connection with that address is. */
+    Entry typedAddress(ModelSite site) {
+        List<String> typedUrls = List.of(site.cluster.url().split(","));
+        boolean isReadOnly = saved().stream()
+                .anyMatch(entry -> entry.isReadOnly() && typedUrls.stream().anyMatch(entry.addresses()::contains));
+        return new Entry("", site.cluster.url(), site, "", isReadOnly);
+    }
+
     /** Returns the protection with which these addresses were last opened or saved. */
     Entry recent(String addresses) {
         boolean wasReadOnly = lastByAddresses.containsKey(addresses)

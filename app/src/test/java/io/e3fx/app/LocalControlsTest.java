@@ -9,6 +9,7 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestMember;
 import java.nio.file.Path;
 import java.time.Duration;
 import javafx.geometry.Point2D;
@@ -39,6 +40,29 @@ class LocalControlsTest extends KitWindow {
         driver.click("#start-all");
         driver.requireLive(ApiVersion.V3);
         driver.expect("Stop", () -> driver.isUsable("#stop-all") && !driver.isUsable("#start-all"));
+    }
+
+    @Test
+    void productionMarkOutlivesTheTab() {
+        startCluster();
+        driver.choose(AppCommand.PRODUCTION);
+        driver.open("overview");
+        driver.advance(Duration.ofSeconds(2));
+        driver.click("#stop-all");
+        cancelProductionQuestion();
+        driver.choose(AppCommand.CLOSE_TAB);
+
+        driver.expect("the mark on Home", () -> driver.shows("Production"));
+        driver.choose(AppCommand.RESET_LOCAL);
+        cancelProductionQuestion();
+        driver.click("#stop-local");
+        cancelProductionQuestion();
+        assertThat(cluster.members()).allMatch(TestMember::isRunning);
+    }
+
+    private void cancelProductionQuestion() {
+        driver.expect("the question", () -> driver.showsPartly("go to production (default (local)"));
+        driver.cancel(driver.dialogs().getLast());
     }
 
     @Test

@@ -2,8 +2,10 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.LineId;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.KitKeys;
@@ -130,6 +132,43 @@ class NextMorningTasksTest extends EditorWindow {
         assertThat(driver.workspace().keys().selectedKeys())
                 .as("a directory without a row")
                 .isEmpty();
+    }
+
+    @Test
+    void opensProductionAfterARestoreAndSavesYesterdaysDraft() throws Throwable {
+        put("/limit", "10");
+        connect("production", cluster, () -> {});
+        driver.choose(AppCommand.PRODUCTION);
+        goToLimit();
+        driver.robot().interact(() -> driver.workspace().run(SearchTool.BOOKMARK));
+        append("0");
+        TestCluster restored = kit.cluster();
+        restored.put("/limit", "10");
+
+        restart(() -> {
+            cluster.members().getFirst().kill();
+            restored.members().getFirst().listenAt(cluster.endpoints().getFirst());
+        });
+        driver.reveal("/limit");
+        driver.expect("the advice", () -> driver.showsPartly("If your cluster was restored") && !driver.shows("Retry"));
+        driver.click("#switch-cluster");
+        driver.requireLive(ApiVersion.V3);
+        driver.click("#production-accept");
+        restart(() -> {});
+        driver.click("#unclaimed-review");
+        driver.click("#dialog-action");
+        driver.expect("the edit", () -> driver.isUsable("#save"));
+        driver.click("#save");
+        assertThat(restored.value("/limit")).as("before the question").contains("10");
+        driver.click("#dialog-action");
+
+        assertThat(restored.value("/limit")).contains("100");
+        assertThat(FxExtension.onFx(() ->
+                        driver.workspace().cluster().bookmarks().pathsProperty().get()))
+                .containsExactly(TreePath.of("/limit"));
+        restart(() -> {});
+        driver.requireLive(ApiVersion.V3);
+        assertThat(driver.isUsable("#unclaimed-review")).isFalse();
     }
 
     private boolean hasLine(String path) {

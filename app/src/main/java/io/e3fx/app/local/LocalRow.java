@@ -3,6 +3,7 @@ package io.e3fx.app.local;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.ClusterRow;
+import io.e3fx.app.ui.ConnectionTags;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -35,6 +37,11 @@ public final class LocalRow extends VBox implements AutoCloseable {
         void start(LocalViewModel cluster);
 
         void show(LocalViewModel cluster);
+
+        /** Stops all members, after asking if the cluster is production. */
+        void stop(LocalViewModel cluster);
+
+        ObservableValue<Boolean> isProduction(LocalViewModel cluster);
 
         void showTerminalCommands(LocalViewModel cluster);
 
@@ -95,11 +102,12 @@ public final class LocalRow extends VBox implements AutoCloseable {
         this.texts = texts;
         getStyleClass().addAll("home-entry", "local-row");
         state = new ClusterStateLabel(texts);
-        row = new ClusterRow(model.name(), state, _ -> copyEndpoints(copy), texts);
+        Node tags = new ConnectionTags(actions.isProduction(model), new SimpleBooleanProperty(), texts);
+        row = new ClusterRow(model.name(), Nodes.row("connection-tags", state, tags), _ -> copyEndpoints(copy), texts);
         row.setMark(state.mark());
         start = button("start", "local.start", () -> actions.start(model));
         open = button("show", "welcome.open", () -> actions.show(model));
-        stop = button("stop", "local.stop", model::stop, Styles.FLAT);
+        stop = button("stop", "local.stop", () -> actions.stop(model), Styles.FLAT);
         cancel = button("cancel", "local.cancel", model::stop, Styles.FLAT);
         closeButton = button("close", "local.forget", model::dismissFailure, Styles.FLAT);
         move = button("move", "local.move", () -> actions.move(model), Styles.SMALL);

@@ -46,8 +46,18 @@ public final class ClusterAccounts {
      * @param access a connection with the user's credentials
      */
     public static void checkLogin(ConnectionSettings access) throws EtcdException, InterruptedException {
-        // A cluster reveals its ID only after the login. The page then reports a different one, and offers to switch.
-        try (ClusterClient client = Clients.open(access, access.forAnyCluster().options())) {
+        try {
+            readFirstKey(access);
+        } catch (EtcdException failure) {
+            // Another cluster does not get the password. The page then reports that cluster, and offers to switch.
+            if (!failure.is(Reason.OTHER_CLUSTER)) {
+                throw failure;
+            }
+        }
+    }
+
+    private static void readFirstKey(ConnectionSettings access) throws EtcdException, InterruptedException {
+        try (ClusterClient client = Clients.open(access, access.options())) {
             var _ = FirstChild.of(client, access.start());
         } catch (RejectedException rejected) {
             if (!rejected.is(Reason.NOT_FOUND)) {
@@ -76,7 +86,7 @@ public final class ClusterAccounts {
     /** Whether the keyspace that the connection does not use accepts the login, or needs none. */
     public static boolean otherKeyspaceAccepts(ConnectionSettings own, Credentials login) throws InterruptedException {
         try {
-            checkLogin(otherKeyspace(own).withCredentials(login, Accounts.UNKNOWN));
+            readFirstKey(otherKeyspace(own).withCredentials(login, Accounts.UNKNOWN));
             return true;
         } catch (EtcdException _) {
             return false;

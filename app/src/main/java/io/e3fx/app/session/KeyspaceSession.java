@@ -74,6 +74,11 @@ public interface KeyspaceSession extends AutoCloseable {
         return api == ApiVersion.V2 ? cluster : cluster + "-" + api;
     }
 
+    /** Returns the API of the keyspace with this ID. */
+    static ApiVersion apiOf(String keyspaceId) {
+        return keyspaceId.endsWith("-" + ApiVersion.V3) ? ApiVersion.V3 : ApiVersion.V2;
+    }
+
     /** etcd's own cluster ID, which is {@link #clusterId} without the suffixes for the tunnel and the API. */
     default Optional<String> etcdClusterId() {
         return clusterId().map(id -> id.split("-", 2)[0]);

@@ -140,13 +140,16 @@ public final class Session implements KeyspaceSession, RawRequests {
                 : Optional.empty();
         this.anyClusterClient = Clients.open(
                 access,
-                access.optionsForAnyCluster()
+                optionsForAnyCluster()
                         .withWriteRule(writeRule)
                         .withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_RESPONSE))
                         .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
+        // Until the user has chosen one, the survey must log in to find out whether the addresses lead to several
+        // clusters.
+        boolean maySplit = access.expectedId().isEmpty() && access.endpoints().size() > 1;
         this.probeClient = Clients.open(
                 access,
-                access.optionsForAnyCluster()
+                (maySplit ? access.optionsForAnyCluster() : optionsForAnyCluster())
                         .withWriteRule(writeRule)
                         .withLimits(AddressSurveyor.LIMITS)
                         .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
@@ -154,10 +157,10 @@ public final class Session implements KeyspaceSession, RawRequests {
                 ? same
                 : Clients.v2(
                         access.endpoints(),
-                        access.optionsForAnyCluster().withWriteRule(writeRule).withListener(actions));
+                        optionsForAnyCluster().withWriteRule(writeRule).withListener(actions));
         this.writeProbe = new EtcdWriteProbe(
                 access.endpoints(),
-                access.optionsForAnyCluster()
+                optionsForAnyCluster()
                         .withWriteRule(writeRule)
                         .withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_RESPONSE)),
                 cluster);
@@ -315,6 +318,10 @@ public final class Session implements KeyspaceSession, RawRequests {
             Thread.currentThread().interrupt();
             throw new ClientException(request.isRead() ? Reason.UNREACHABLE : Reason.OUTCOME_UNKNOWN, "interrupted");
         }
+    }
+
+    private ClientOptions optionsForAnyCluster() {
+        return access.optionsForAnyCluster().withPasswordGuard(cluster.passwordGuard());
     }
 
     /** A v3 session's HTTP client has no identity, because it would mix v2's indexes with the revisions. */

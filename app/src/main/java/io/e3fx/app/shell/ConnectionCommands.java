@@ -14,6 +14,7 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.shell.ConnectionOpener.Request;
 import io.e3fx.app.shell.ConnectionOpener.Target;
+import io.e3fx.app.shell.settings.ClusterSighting;
 import io.e3fx.app.shell.settings.OpenCluster;
 import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.ssh.Tunnels;
@@ -86,6 +87,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 tunnels,
                 passwords,
                 settingsStore.connectionsProperty(),
+                settingsStore::pins,
                 saved -> store(Optional.of(saved.withoutPasswords()), saved),
                 (failed, target) -> dialog(failed, target, _ -> {}));
     }
@@ -141,7 +143,16 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     @Override
     public ObservableValue<Boolean> isProduction(Connection connection) {
         return Bindings.createBooleanBinding(
-                () -> settingsStore.productionProperty().getValue().isMarked(connection, all()),
+                () -> connection.kind() == Connection.Kind.PRODUCTION
+                        || settingsStore
+                                .productionProperty()
+                                .getValue()
+                                .isMarked(
+                                        ClusterSighting.ofClosed(
+                                                connection,
+                                                settingsStore.pinsProperty().getValue()),
+                                        all()),
+                settingsStore.pinsProperty(),
                 settingsStore.productionProperty(),
                 settingsStore.connectionsProperty());
     }

@@ -42,7 +42,7 @@ record ConnectionEdits(RemoteTabs remoteTabs, ConnectionCommands connections, Se
 
     /** Applies an {@linkplain RemoteTab#edited edit} of a saved connection to its tabs. */
     private void edited(Connection old, Connection now) {
-        settingsStore.remember(settingsStore.productionProperty().getValue().afterEdit(old, now));
+        settingsStore.remember(settingsStore.productionProperty().getValue().afterEdit(old, now, settingsStore.pins()));
         settingsStore.rememberPins(settingsStore.pins().afterEdit(old.origin(), now.origin()));
         lockUnnamedTabs(List.of(), List.of(now));
         remoteTabs.named(old.name()).forEach(tab -> follow(tab, old, now));

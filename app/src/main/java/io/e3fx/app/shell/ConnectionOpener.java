@@ -13,6 +13,7 @@ import io.e3fx.app.session.check.ConnectionCheck;
 import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ShownErrors;
+import io.e3fx.app.shell.settings.ClusterPins;
 import io.e3fx.app.shell.settings.OpenCluster;
 import io.e3fx.app.ssh.TunnelException;
 import io.e3fx.app.ssh.Tunnels;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.FXCollections;
@@ -71,6 +73,7 @@ final class ConnectionOpener {
     private final PromptQueue prompts;
     private final Tunnels tunnels;
     private final ObservableValue<List<Connection>> saved;
+    private final Supplier<ClusterPins> pins;
     private final Consumer<Connection> store;
     private final KeychainPasswords passwords;
     private final Corrections dialogs;
@@ -88,6 +91,7 @@ final class ConnectionOpener {
             Tunnels tunnels,
             KeychainPasswords passwords,
             ObservableValue<List<Connection>> saved,
+            Supplier<ClusterPins> pins,
             Consumer<Connection> store,
             Corrections dialogs) {
         this.host = host;
@@ -96,6 +100,7 @@ final class ConnectionOpener {
         this.tunnels = tunnels;
         this.passwords = passwords;
         this.saved = saved;
+        this.pins = pins;
         this.store = store;
         this.dialogs = dialogs;
         // A connection that was edited or deleted meanwhile must not open with its old settings.
@@ -196,7 +201,7 @@ final class ConnectionOpener {
         Consumer<Connection> remember = owner -> store.accept(owner.with(Connection.Secrets.KEYCHAIN)
                 .with(owner.form().withPasswords(form.password(), form.files().password())));
         ownerOfPassword(typed)
-                .filter(_ -> check.isUsable())
+                .filter(_ -> check.hasAcceptedLogin())
                 .ifPresentOrElse(remember, () -> host.warn(text("connection.ask.notSaved", typed.name())));
     }
 
@@ -262,16 +267,20 @@ final class ConnectionOpener {
         }
 
         private void connect(Connection ready) {
-            running = context.background().request(() -> reach(ready), Runnable::run, _ -> cancel());
+            Optional<String> expectedId = pins.get().idOf(ready.origin());
+            running = context.background().request(() -> reach(ready, expectedId), Runnable::run, _ -> cancel());
             phase = Phase.CONNECTING;
             startNext();
         }
 
         /** Blocks, and returns the action to run next on the FX thread. */
-        private Runnable reach(Connection ready) throws InterruptedException {
+        private Runnable reach(Connection ready, Optional<String> expectedId) throws InterruptedException {
             Runnable check = () -> dialogs.create(ready, target).showAndCheck(ready);
             try {
-                ConnectionSettings access = ready.form().access(tunnels).withEnvironment(context.environment());
+                ConnectionSettings access = ready.form()
+                        .access(tunnels)
+                        .withEnvironment(context.environment())
+                        .expecting(expectedId);
                 Optional<ApiVersion> api = mode == Mode.CONNECT ? detectApi(access) : Optional.of(access.api());
                 return api.isEmpty()
                         ? () -> fail(check)

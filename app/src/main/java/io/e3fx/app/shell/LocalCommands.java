@@ -57,8 +57,13 @@ final class LocalCommands implements LocalRow.Actions {
         /** Reports the key of each v2 and v3 draft of the cluster. */
         void readDrafts(LocalViewModel cluster, Consumer<List<TreePath>> done);
 
-        /** The gate of the cluster's tab. Without a tab, it asks nothing. */
+        /** The gate of the cluster's tab. Without a tab, it follows the cluster's stored mark. */
         WriteGate gate(LocalViewModel cluster);
+
+        ObservableValue<Boolean> isProduction(LocalViewModel cluster);
+
+        /** Ties a mark that an earlier release has stored by address to the cluster, whose ID is about to change. */
+        void keepMark(LocalViewModel cluster);
 
         /** Makes the cluster's next tab select its keyspace as that of a new cluster does. */
         void forgetKeyspace(LocalViewModel cluster);
@@ -113,6 +118,16 @@ final class LocalCommands implements LocalRow.Actions {
     /** Creates the view of a start's progress or failure. */
     Node startView(LocalViewModel cluster) {
         return new StartView(cluster, this, texts);
+    }
+
+    @Override
+    public void stop(LocalViewModel cluster) {
+        place.gate(cluster).confirm(Impact.NO_KEY, texts.get("menu.stopLocal"), cluster::stop);
+    }
+
+    @Override
+    public ObservableValue<Boolean> isProduction(LocalViewModel cluster) {
+        return place.isProduction(cluster);
     }
 
     private void showIfStarting(LocalViewModel cluster) {
@@ -264,6 +279,7 @@ final class LocalCommands implements LocalRow.Actions {
 
     private ResetDialog resetDialog(LocalViewModel cluster, Optional<Path> snapshot) {
         return new ResetDialog(host, cluster, place.gate(cluster), snapshot, background, texts, wasRunning -> {
+            place.keepMark(cluster);
             place.forgetKeyspace(cluster);
             if (wasRunning) {
                 start(cluster);

@@ -3,6 +3,7 @@ package io.e3fx.app.shell;
 import io.e3fx.app.local.LocalState;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.shell.settings.ClusterSighting;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.LocalPorts;
@@ -31,6 +32,11 @@ final class LocalConnection {
         byte[] path = folder.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8);
         storageId = "local-" + HexFormat.of().formatHex(Digests.sha256().digest(path), 0, ID_BYTES);
         ports = new LocalPorts(storageId, List.of());
+    }
+
+    /** Describes the cluster for the production marks, without asking its members. */
+    ClusterSighting sighting(LocalState state) {
+        return ClusterSighting.ofClosed(storageId, state.exists() ? state.endpoints() : List.of());
     }
 
     /** The IDs under which the drafts and settings of the v2 and v3 keyspaces are stored. */

@@ -8,6 +8,8 @@ import io.e3fx.app.page.WindowHost;
 import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.LocalLogin;
+import io.e3fx.app.shell.settings.ClusterSighting;
+import io.e3fx.app.shell.settings.ProductionMarks;
 import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.shell.workspace.ClusterPages;
 import io.e3fx.app.shell.workspace.ClusterViewModel;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
@@ -152,7 +155,44 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         return pagesOf(cluster).stream()
                 .findFirst()
                 .map(pages -> pages.shown().gate())
-                .orElseGet(WriteGate::new);
+                .orElseGet(() -> gateWithoutTab(cluster));
+    }
+
+    private WriteGate gateWithoutTab(LocalViewModel cluster) {
+        String title = context.texts().get("local.tab", cluster.name());
+        var production = new WriteGate.Production(() -> title, Optional.empty(), host::window, context.texts());
+        WriteGate gate = new WriteGate();
+        gate.setProduction(Optional.of(production).filter(_ -> isMarked(cluster)));
+        return gate;
+    }
+
+    @Override
+    public ObservableValue<Boolean> isProduction(LocalViewModel cluster) {
+        return Bindings.createBooleanBinding(
+                () -> isMarked(cluster),
+                cluster.stateProperty(),
+                settingsStore.productionProperty(),
+                settingsStore.connectionsProperty());
+    }
+
+    @Override
+    public void keepMark(LocalViewModel cluster) {
+        if (isMarked(cluster)) {
+            settingsStore.markProduction(sighting(cluster).localId().stream().toList());
+        }
+    }
+
+    private boolean isMarked(LocalViewModel cluster) {
+        return marks().isMarked(
+                        sighting(cluster), settingsStore.connectionsProperty().get());
+    }
+
+    private ClusterSighting sighting(LocalViewModel cluster) {
+        return connection(cluster).sighting(cluster.state());
+    }
+
+    private ProductionMarks marks() {
+        return settingsStore.productionProperty().getValue();
     }
 
     @Override
@@ -163,6 +203,7 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
     @Override
     public void forget(LocalViewModel cluster) {
         pagesOf(cluster).forEach(tabs::close);
+        settingsStore.remember(marks().withoutLocal(sighting(cluster)));
         for (String id : connection(cluster).storageIds()) {
             context.drafts().delete(id, problem -> host.warn(context.texts().get("deleteCluster.draftsKept", problem)));
             settingsStore.forget(id);

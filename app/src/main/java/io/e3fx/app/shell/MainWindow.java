@@ -348,7 +348,7 @@ public final class MainWindow implements AutoCloseable {
     private void register() {
         commands.on(AppCommand.START_LOCAL, this::startLocalCluster)
                 .on(AppCommand.NEW_LOCAL, local::create)
-                .on(AppCommand.STOP_LOCAL, () -> selectedLocal().stop())
+                .on(AppCommand.STOP_LOCAL, () -> local.stop(selectedLocal()))
                 .on(AppCommand.RESET_LOCAL, () -> local.reset(selectedLocal()))
                 .on(AppCommand.LOCAL_SETTINGS, () -> local.configure(selectedLocal()))
                 .on(AppCommand.SHARE_LOCAL, () -> local.share(selectedLocal()))

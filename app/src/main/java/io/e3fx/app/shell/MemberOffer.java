@@ -47,9 +47,10 @@ record MemberOffer(
 
     private List<Endpoint> find(ConnectForm form, Optional<String> expectedId) throws InterruptedException {
         try {
-            ConnectionSettings access = form.access().withEnvironment(context.environment());
+            ConnectionSettings access =
+                    form.access().withEnvironment(context.environment()).expecting(expectedId);
             Optional<ApiVersion> api = ApiSearch.of(access);
-            return api.isPresent() ? OtherMembers.find(access.with(api.get()).expecting(expectedId)) : List.of();
+            return api.isPresent() ? OtherMembers.find(access.with(api.get())) : List.of();
         } catch (ConnectForm.InvalidFieldException _) {
             return List.of();
         }

@@ -65,15 +65,16 @@ final class RemoteTabs {
     /** Returns the connection's tab, or inserts one at this position. */
     Tab openAt(int position, ConnectionSettings found, Connection from, boolean selects) {
         ConnectionSettings pinned = found.expecting(settingsStore.pins().idOf(from.origin()));
-        ConnectionSettings access = from.api().isPresent() ? pinned : settingsStore.withLastKeyspace(pinned);
-        RemoteTab opened = new RemoteTab(from, access);
+        RemoteTab opened = withSavedLock(
+                new RemoteTab(from, from.api().isPresent() ? pinned : settingsStore.withLastKeyspace(pinned)));
+        ConnectionSettings access = opened.access();
         markIfProduction(access);
         Tab tab = find(opened)
                 .orElseGet(() -> tabs.open(
                         position, opened.title(), factory.create(access, MemberActions.none()), Optional.of(opened)));
         RemoteTab state = state(tab);
         if (state.pending().isPresent() || hasOtherPassword(state, opened)) {
-            reconnect(tab, access, from, () -> {});
+            reconnect(tab, access, opened.connection(), () -> {});
         } else if (from.name().isEmpty()) {
             set(tab, state);
         } else {
@@ -84,6 +85,15 @@ final class RemoteTabs {
             select(tab, state(tab).pending().isEmpty() ? Optional.of(access.api()) : Optional.empty());
         }
         return tab;
+    }
+
+    /** Locks an unnamed tab at an address of a saved read-only connection. */
+    private RemoteTab withSavedLock(RemoteTab tab) {
+        boolean isLocked = tab.name().isEmpty()
+                && settingsStore.connectionsProperty().get().stream()
+                        .filter(saved -> saved.form().cautions().contains(WriteCaution.READ_ONLY))
+                        .anyMatch(tab::isAtAddressOf);
+        return isLocked ? tab.readOnly() : tab;
     }
 
     private static boolean hasOtherPassword(RemoteTab tab, RemoteTab opened) {
@@ -190,6 +200,9 @@ final class RemoteTabs {
         if (all().contains(tab)
                 && !access.expectedId().equals(pages(tab).access().expectedId())) {
             events.log(tab, ConnectionEvent.CLUSTER_SWITCHED);
+            if (access.expectedId().isEmpty()) {
+                pages(tab).access().expectedId().ifPresent(old -> settingsStore.bequeath(old, access));
+            }
             pin(state(tab), access.expectedId());
         }
     }
@@ -214,7 +227,7 @@ final class RemoteTabs {
                     : pinned.with(pages(tab).access().api());
             markIfProduction(access);
             tabs.replace(pages(tab), () -> factory.create(access, MemberActions.none()));
-            set(tab, new RemoteTab(edited, access));
+            set(tab, withSavedLock(new RemoteTab(edited, access)));
             recent.add(state(tab));
             if (tab.isSelected()) {
                 tabs.focusPage();

@@ -22,6 +22,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -270,6 +271,16 @@ class LocalRowTest implements LocalRow.Actions {
     @Override
     public void show(LocalViewModel cluster) {
         opened.add(cluster);
+    }
+
+    @Override
+    public void stop(LocalViewModel cluster) {
+        cluster.stop();
+    }
+
+    @Override
+    public ObservableValue<Boolean> isProduction(LocalViewModel cluster) {
+        return new SimpleBooleanProperty();
     }
 
     @Override

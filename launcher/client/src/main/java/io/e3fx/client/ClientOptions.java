@@ -25,6 +25,7 @@ import javax.net.ssl.SSLContext;
  * @param tunnel carries all connections; absent for direct connections
  * @param userAgent the User-Agent header; e3fx members inject no client faults into requests with the default value
  * @param headers added to every request, as HTTP headers or gRPC metadata
+ * @param passwordGuard decides which cluster gets the password, also if responses of any cluster are accepted
  * @param budget shared by all clients that are opened with these options or with copies of them
  */
 public record ClientOptions(
@@ -40,6 +41,7 @@ public record ClientOptions(
         Environment environment,
         String userAgent,
         Map<String, String> headers,
+        PasswordGuard passwordGuard,
         RequestBudget budget) {
 
     /**
@@ -60,6 +62,7 @@ public record ClientOptions(
                 Environment.SYSTEM,
                 "e3fx",
                 Map.of(),
+                PasswordGuard.NONE,
                 new RequestBudget(Scheduler.SYSTEM));
     }
 
@@ -77,6 +80,7 @@ public record ClientOptions(
                 environment,
                 userAgent,
                 headers,
+                passwordGuard,
                 budget);
     }
 
@@ -94,6 +98,7 @@ public record ClientOptions(
                 environment,
                 userAgent,
                 headers,
+                passwordGuard,
                 budget);
     }
 
@@ -111,6 +116,7 @@ public record ClientOptions(
                 environment,
                 userAgent,
                 headers,
+                passwordGuard,
                 budget);
     }
 
@@ -128,6 +134,7 @@ public record ClientOptions(
                 environment,
                 userAgent,
                 headers,
+                passwordGuard,
                 budget);
     }
 
@@ -145,6 +152,7 @@ public record ClientOptions(
                 environment,
                 userAgent,
                 headers,
+                passwordGuard,
                 budget);
     }
 
@@ -162,6 +170,25 @@ public record ClientOptions(
                 environment,
                 userAgent,
                 headers,
+                identity.passwordGuard(),
+                budget);
+    }
+
+    public ClientOptions withPasswordGuard(PasswordGuard other) {
+        return new ClientOptions(
+                limits,
+                credentials,
+                tls,
+                certificateUser,
+                listener,
+                cluster,
+                writeRule,
+                separator,
+                tunnel,
+                environment,
+                userAgent,
+                headers,
+                other,
                 budget);
     }
 
@@ -179,6 +206,7 @@ public record ClientOptions(
                 environment,
                 userAgent,
                 headers,
+                passwordGuard,
                 budget);
     }
 
@@ -196,6 +224,7 @@ public record ClientOptions(
                 environment,
                 userAgent,
                 headers,
+                passwordGuard,
                 budget);
     }
 
@@ -214,6 +243,7 @@ public record ClientOptions(
                 other,
                 userAgent,
                 headers,
+                passwordGuard,
                 new RequestBudget(other.scheduler()));
     }
 
@@ -231,6 +261,7 @@ public record ClientOptions(
                 environment,
                 userAgent,
                 Map.copyOf(other),
+                passwordGuard,
                 budget);
     }
 
@@ -252,6 +283,7 @@ public record ClientOptions(
                 environment,
                 userAgent,
                 headers,
+                passwordGuard,
                 budget);
     }
 
@@ -273,6 +305,7 @@ public record ClientOptions(
                 environment,
                 "e3fx-etcdctl",
                 headers,
+                passwordGuard,
                 budget);
     }
 }

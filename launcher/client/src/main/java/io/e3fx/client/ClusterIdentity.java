@@ -34,6 +34,7 @@ public final class ClusterIdentity {
     public record Rollback(long fromIndex, long toIndex) {}
 
     private final MemberVersions versions = new MemberVersions();
+    private final PasswordGuard passwordGuard = new PasswordGuard(this::pinnedId);
     private final String directory;
     private final Scheduler clock;
     private final Optional<String> expectedId;
@@ -64,6 +65,15 @@ public final class ClusterIdentity {
     /** Returns the cluster ID; absent before the first accepted response. */
     public synchronized Optional<String> id() {
         return id;
+    }
+
+    private synchronized Optional<String> pinnedId() {
+        return id.or(() -> expectedId);
+    }
+
+    /** Returns the guard that lets only the pinned cluster have the password. */
+    public PasswordGuard passwordGuard() {
+        return passwordGuard;
     }
 
     /** Returns the highest index that any member has reported, or 0. */
@@ -122,6 +132,7 @@ public final class ClusterIdentity {
 
     /** Records that an endpoint did not respond, so it must be verified again before the next write. */
     public void lost(Endpoint member) {
+        passwordGuard.lost(member);
         verifiedNanos.remove(member);
     }
 
@@ -141,12 +152,7 @@ public final class ClusterIdentity {
     public synchronized void recordResponse(
             Endpoint member, Optional<String> reportedId, OptionalLong index, long minIndex)
             throws OtherClusterException {
-        Optional<String> pinned = id.or(() -> expectedId);
-        if (reportedId.isPresent() && pinned.isPresent() && !reportedId.equals(pinned)) {
-            throw new OtherClusterException(
-                    FailureCause.CLUSTER_ID_MISMATCH,
-                    "cluster ID mismatch: got " + reportedId.get() + ", expected " + pinned.get());
-        }
+        passwordGuard.check(reportedId);
         if (index.isPresent() && index.getAsLong() < minIndex) {
             rollbacks.putIfAbsent(member, new Rollback(minIndex, index.getAsLong()));
             verifiedNanos.remove(member);

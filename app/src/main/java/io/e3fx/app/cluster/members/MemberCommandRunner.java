@@ -42,12 +42,12 @@ final class MemberCommandRunner {
         switch (command) {
             case START -> send(new ClusterCommand.Start(List.of(member)));
             case LEAD -> model.actions().process(member).ifPresent(_ -> send(new ClusterCommand.Lead(member)));
-            case STOP -> send(new ClusterCommand.Stop(member));
-            case KILL -> send(new ClusterCommand.Kill(member));
-            case PAUSE -> send(new ClusterCommand.Pause(member));
+            case STOP -> disrupt(command, member, new ClusterCommand.Stop(member));
+            case KILL -> disrupt(command, member, new ClusterCommand.Kill(member));
+            case PAUSE -> disrupt(command, member, new ClusterCommand.Pause(member));
             case RESUME -> send(new ClusterCommand.Resume(member));
-            case ISOLATE -> send(new ClusterCommand.Isolate(member, FAULT_DURATION));
-            case SLOW -> send(new ClusterCommand.Slow(member, DELAY, FAULT_DURATION));
+            case ISOLATE -> disrupt(command, member, new ClusterCommand.Isolate(member, FAULT_DURATION));
+            case SLOW -> disrupt(command, member, new ClusterCommand.Slow(member, DELAY, FAULT_DURATION));
             case CLIENT_FAULT -> new ClientFaultDialog(page, this::send).show(Optional.of(member));
             case HEAL -> send(new ClusterCommand.Heal(Optional.of(member)));
             case LOG -> showLog.accept(member);
@@ -95,8 +95,15 @@ final class MemberCommandRunner {
     }
 
     void stopAll() {
-        model.actions().stop();
-        model.refresh();
+        page.gate().confirm(Impact.NO_KEY, page.text("menu.stopLocal"), () -> {
+            model.actions().stop();
+            model.refresh();
+        });
+    }
+
+    private void disrupt(MemberCommand command, String member, ClusterCommand fault) {
+        String what = page.text("production.memberCommand", member, page.text("member." + command));
+        page.gate().confirm(Impact.NO_KEY, what, () -> send(fault));
     }
 
     private void send(ClusterCommand command) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -101,6 +102,12 @@ public final class DraftFiles {
                 .flatMap(file -> read(file).stream())
                 .map(Draft::key)
                 .toList();
+    }
+
+    /** Whether a readable draft was typed in such a connection. Changes no file. */
+    public boolean hasDraftFrom(Predicate<Origin> isWanted) throws IOException {
+        return files(folder.resolve(WITH_ORIGIN)).stream()
+                .anyMatch(file -> read(file).map(Draft::origin).filter(isWanted).isPresent());
     }
 
     void deleteAll() throws IOException {

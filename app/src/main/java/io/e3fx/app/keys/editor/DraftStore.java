@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +59,9 @@ final class DraftStore {
     /** Drafts that no page owns. */
     private final Map<Draft.Id, Draft> unowned = new HashMap<>();
 
+    /** The stores of other cluster IDs, whose unowned drafts may be offered here. Each also offers this one's. */
+    private final Set<DraftStore> neighbours = new LinkedHashSet<>();
+
     private final Object lock = new Object();
     private Map<Draft.Id, Draft> wanted = Map.of();
     private boolean isScheduled;
@@ -92,14 +96,28 @@ final class DraftStore {
         editor.setOtherDraftCheck(key -> hasDraftInOtherPage(key, page));
         if (isLoaded) {
             attach(page);
-        } else if (!isLoading) {
+        }
+        startLoading();
+        return page;
+    }
+
+    /** Offers this store's pages the drafts that their connections have left in the other one. */
+    void offerFrom(DraftStore other) {
+        if (neighbours.add(other)) {
+            other.neighbours.add(this);
+            other.startLoading();
+            offerUnclaimed();
+        }
+    }
+
+    private void startLoading() {
+        if (!isLoaded && !isLoading) {
             isLoading = true;
             var _ = background.request(this::load, this::loaded, failure -> {
                 isLoading = false;
                 report(new Drafts.StorageError.NotWritten(failure.details()));
             });
         }
-        return page;
     }
 
     /** Returns the keys that have a draft, which may not be on disk yet; absent until the files have been read. */
@@ -159,6 +177,7 @@ final class DraftStore {
             pages.getFirst().listener.corrupt(found.corrupt().size());
         }
         List.copyOf(pages).forEach(this::attach);
+        offerUnclaimed();
         scheduleWrite();
     }
 
@@ -191,7 +210,21 @@ final class DraftStore {
     }
 
     private void offerUnclaimed() {
-        pages.forEach(page -> page.listener.unclaimed(page.unowned(owner -> owner != Owner.ANOTHER_CONNECTION)));
+        Stream.concat(Stream.of(this), neighbours.stream())
+                .filter(store -> store.isLoaded)
+                .flatMap(store -> store.pages.stream())
+                .forEach(page -> page.listener.unclaimed(page.unclaimed()));
+    }
+
+    private void drop(List<Draft> drafts) {
+        boolean hasDropped = false;
+        for (Draft draft : drafts) {
+            hasDropped |= unowned.remove(draft.id(), draft);
+        }
+        if (hasDropped) {
+            offerUnclaimed();
+            scheduleWrite();
+        }
     }
 
     private void report(Drafts.StorageError storageError) {
@@ -325,6 +358,23 @@ final class DraftStore {
                     .toList();
         }
 
+        List<Draft> unclaimed() {
+            return Stream.concat(unowned(owner -> owner != Owner.ANOTHER_CONNECTION).stream(), inheritable().stream())
+                    .toList();
+        }
+
+        /** The drafts that the connection has left in other clusters, unless the editor has their text already. */
+        private List<Draft> inheritable() {
+            Map<TreePath, Draft> edited = editor.draftsProperty().get();
+            return neighbours.stream()
+                    .flatMap(store -> store.unowned.values().stream())
+                    .filter(draft -> ownership.mayInherit(draft.origin()))
+                    .filter(draft -> !edited.containsKey(draft.key())
+                            || !edited.get(draft.key()).text().equals(draft.text()))
+                    .sorted(Comparator.comparing(Draft::key))
+                    .toList();
+        }
+
         @Override
         public void update(Ownership now) {
             boolean isRenamed = !now.own().equals(origin());
@@ -341,10 +391,11 @@ final class DraftStore {
                 return;
             }
             Map<TreePath, Draft> taken = new LinkedHashMap<>();
+            List<Draft> inheritable = inheritable();
             for (Draft draft : drafts) {
                 TreePath key = draft.key();
                 boolean isEdited = taken.containsKey(key) || isEditing(key);
-                if (!isEdited && unowned.remove(draft.id(), draft)) {
+                if (!isEdited && (unowned.remove(draft.id(), draft) || inheritable.contains(draft))) {
                     taken.put(key, draft);
                 }
             }
@@ -353,6 +404,16 @@ final class DraftStore {
                 listener.restored(List.copyOf(taken.keySet()));
             }
             offerUnclaimed();
+            dropOnceStored(taken.values().stream().filter(inheritable::contains).toList());
+        }
+
+        /** The other cluster's file is the only copy until this store has written its own. */
+        private void dropOnceStored(List<Draft> inherited) {
+            if (!inherited.isEmpty()) {
+                flush(unstored -> neighbours.forEach(store -> store.drop(inherited.stream()
+                        .filter(draft -> !unstored.contains(draft.key()))
+                        .toList())));
+            }
         }
 
         @Override
@@ -362,9 +423,8 @@ final class DraftStore {
 
         @Override
         public void discard(List<Draft> drafts) {
-            drafts.forEach(draft -> unowned.remove(draft.id(), draft));
-            offerUnclaimed();
-            scheduleWrite();
+            drop(drafts);
+            neighbours.forEach(store -> store.drop(drafts));
         }
 
         @Override

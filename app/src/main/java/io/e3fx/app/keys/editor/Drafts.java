@@ -1,5 +1,7 @@
 package io.e3fx.app.keys.editor;
 
+import static io.e3fx.app.session.KeyspaceSession.apiOf;
+
 import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.drafts.DraftFiles;
 import io.e3fx.app.keys.drafts.DraftLimits;
@@ -9,6 +11,8 @@ import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.tree.TreePath;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,7 +95,8 @@ public final class Drafts {
     }
 
     /**
-     * Restores the connection's stored drafts into the editor, and persists the editor's drafts.
+     * Restores the connection's stored drafts into the editor, and persists the editor's drafts. Offers the drafts that
+     * the connection has left in a cluster with another ID.
      *
      * @param storageId names the folder of the drafts
      * @param clusterId differs from {@code storageId} for a local cluster, whose drafts earlier releases stored under this ID
@@ -101,7 +106,35 @@ public final class Drafts {
         boolean inherits = !clusterId.equals(storageId) && !stores.containsKey(clusterId);
         Optional<DraftWriter> former =
                 inherits ? Optional.of(store(clusterId, Optional.empty()).writer()) : Optional.empty();
-        return store(storageId, former).join(ownership, editor, listener);
+        DraftStore store = store(storageId, former);
+        Membership membership = store.join(ownership, editor, listener);
+        if (!ownership.equals(Ownership.LOCAL)) {
+            // A loaded store may have drafts that are not on disk yet.
+            Set<String> loaded = Set.copyOf(stores.keySet());
+            background.run(
+                    () -> Stream.concat(loaded.stream(), foldersWithDraftsFor(ownership).stream())
+                            .filter(id -> !id.equals(storageId) && apiOf(id) == apiOf(storageId))
+                            .toList(),
+                    others -> others.forEach(id -> store.offerFrom(store(id, Optional.empty()))));
+        }
+        return membership;
+    }
+
+    /** Finds the cluster IDs under which a connection has left drafts. An unreadable folder has none. Blocks. */
+    private List<String> foldersWithDraftsFor(Ownership connection) {
+        List<String> found = new ArrayList<>();
+        try (Stream<Path> folders = Files.list(home)) {
+            for (Path folder : folders.toList()) {
+                if (new DraftFiles(folder, limits).hasDraftFrom(connection::mayInherit)) {
+                    found.add(folder.getFileName().toString());
+                }
+            }
+        } catch (NoSuchFileException _) {
+            // No draft has been stored yet.
+        } catch (IOException failure) {
+            ShownErrors.logCause(failure);
+        }
+        return found;
     }
 
     private DraftStore store(String id, Optional<DraftWriter> former) {

@@ -66,9 +66,8 @@ public final class ApiSearch {
             }
             return rejected.is(Reason.PERMISSION_DENIED) ? Use.PROTECTED : Use.UNAVAILABLE;
         } catch (EtcdException failure) {
-            // A failure for lack of a quorum does not mean that the API is disabled. Rank it like an API that denies
-            // access.
-            return failure.is(Reason.NO_QUORUM) ? Use.PROTECTED : Use.UNAVAILABLE;
+            // Neither a lost quorum nor another cluster means that the API is disabled. Rank them like a denial.
+            return failure.is(Reason.NO_QUORUM) || failure.is(Reason.OTHER_CLUSTER) ? Use.PROTECTED : Use.UNAVAILABLE;
         }
     }
 }

@@ -78,6 +78,11 @@ public record CheckResult(Map<CheckStep, Step> steps, Optional<ApiVersion> api) 
                 .findFirst();
     }
 
+    /** Whether the connection is usable, and the cluster has checked its password. */
+    public boolean hasAcceptedLogin() {
+        return isUsable() && steps.get(CheckStep.AUTH) instanceof Step.Passed;
+    }
+
     /** Whether all steps have finished without a failure. */
     public boolean isUsable() {
         return failure().isEmpty() && next().isEmpty();

@@ -84,7 +84,7 @@ public final class ConnectionCheck {
      * @param progress notified after each step, on the checking thread
      */
     public ConnectionCheck(ConnectionSettings access, InstantSource clock, Consumer<? super CheckResult> progress) {
-        // Only the last step compares the ID. The others would take a mismatch for a server that is not etcd.
+        // The ID is compared separately. The steps would take a mismatch for a server that is not etcd.
         this.access = access.forAnyCluster();
         this.expectedId = access.expectedId();
         this.endpoint = access.endpoints().getFirst();
@@ -143,6 +143,9 @@ public final class ConnectionCheck {
         if (address.isEmpty() || !connect(address.get()) || !handshake()) {
             return false;
         }
+        if (access.credentials().isPresent() && withholdsPassword()) {
+            return true;
+        }
         try (V2Client client = Clients.v2(List.of(endpoint), access.options().withLimits(limits()))) {
             Optional<String> version = version(client);
             if (version.isPresent() && checkKeys(client, version.get())) {
@@ -150,6 +153,20 @@ public final class ConnectionCheck {
             }
             return version.isPresent();
         }
+    }
+
+    /** Ends the check if another cluster has the address, because the remaining steps would send it the password. */
+    private boolean withholdsPassword() throws InterruptedException {
+        begin();
+        Optional<ApiVersion> api = ExpectedCluster.findReplacement(access.expecting(expectedId), endpoint);
+        if (api.isEmpty()) {
+            return false;
+        }
+        result = result.with(api.get());
+        Stream.of(CheckStep.VERSION, CheckStep.KEYS, CheckStep.AUTH)
+                .forEach(step -> report(step, new CheckResult.Step.Skipped()));
+        report(CheckStep.MEMBERS, new CheckResult.Step.Warned(elapsed(), new ConnectionFinding.UnexpectedCluster()));
+        return true;
     }
 
     /**
@@ -390,7 +407,7 @@ public final class ConnectionCheck {
     private void checkMembers() throws InterruptedException {
         begin();
         ConnectionSettings found = responding().with(result.api().orElse(ApiVersion.V2));
-        AddressSurvey survey = survey(found);
+        AddressSurvey survey = survey(found.expecting(expectedId));
         if (survey.isSplit()) {
             var finding = new ConnectionFinding.DifferentClusters(survey.clusters());
             report(CheckStep.MEMBERS, new CheckResult.Step.Warned(elapsed(), finding));

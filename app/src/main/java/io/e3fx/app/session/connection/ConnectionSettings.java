@@ -149,7 +149,7 @@ public record ConnectionSettings(
                 Stream.concat(Stream.of(first), endpoints.stream()).distinct().toList());
     }
 
-    private ConnectionSettings withEndpoints(List<Endpoint> others) {
+    public ConnectionSettings withEndpoints(List<Endpoint> others) {
         return new ConnectionSettings(
                 others,
                 credentials,
@@ -510,12 +510,13 @@ public record ConnectionSettings(
         return optionsForAnyCluster().withCluster(cluster);
     }
 
-    /** Returns client options that accept responses from any cluster. */
+    /** Returns client options that accept responses from any cluster. Only the expected one gets the password. */
     public ClientOptions optionsForAnyCluster() {
         ClientOptions options = ClientOptions.defaults()
                 .withEnvironment(environment)
                 .withSeparator(separator)
-                .withTunnel(tunnel());
+                .withTunnel(tunnel())
+                .withPasswordGuard(newIdentity().passwordGuard());
         if (credentials.isPresent()) {
             options = options.withCredentials(credentials.get());
         }

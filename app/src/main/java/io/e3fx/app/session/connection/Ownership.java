@@ -34,6 +34,11 @@ public record Ownership(Origin own, List<Origin> saved, List<Origin> open, List<
                 : ofDraftAtOtherAddresses(typedIn, rivals);
     }
 
+    /** Whether to offer a draft that is stored under another cluster ID. The cluster may have been restored since. */
+    public boolean mayInherit(Origin typedIn) {
+        return own.sharesAddress(typedIn) && ofDraft(typedIn) != Owner.ANOTHER_CONNECTION;
+    }
+
     private Owner ofDraftWithoutOrigin() {
         if (others().findAny().isPresent()) {
             // Any other connection may lead to a cluster with the same ID.

@@ -13,7 +13,23 @@ final class KeyspaceIds {
 
     private static final String AT = " at ";
 
+    /** Replaces the cluster ID while the state waits for the cluster that the user has switched to. */
+    private static final String NEXT_CLUSTER = "next";
+
     private KeyspaceIds() {}
+
+    /** Returns the IDs of the cluster's keyspaces at the tab's addresses. */
+    static List<String> ofCluster(String etcdClusterId, Origin tab, List<String> stored) {
+        return stored.stream()
+                .filter(id -> hasAddresses(id) && place(id).sharesAddress(tab))
+                .filter(id -> id.startsWith(etcdClusterId + "-") || id.startsWith(etcdClusterId + AT))
+                .toList();
+    }
+
+    /** Returns the ID under which this keyspace's state waits for the next cluster at its addresses. */
+    static String waiting(String id) {
+        return id.replaceFirst("^[^- ]*", NEXT_CLUSTER);
+    }
 
     /** Returns the ID under which a tab stores its state. Connections that share an address share it. */
     static String own(String clusterId, Ownership tab, List<String> stored) {

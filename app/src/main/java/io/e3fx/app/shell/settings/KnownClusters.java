@@ -52,6 +52,14 @@ public record KnownClusters(
             bookmarks = List.copyOf(bookmarks);
             watched = List.copyOf(watched);
         }
+
+        Marks and(Marks other) {
+            return new Marks(union(bookmarks, other.bookmarks), union(watched, other.watched));
+        }
+
+        private static List<TreePath> union(List<TreePath> first, List<TreePath> second) {
+            return Stream.concat(first.stream(), second.stream()).distinct().toList();
+        }
     }
 
     /**

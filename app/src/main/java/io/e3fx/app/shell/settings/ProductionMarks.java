@@ -8,11 +8,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a cluster is production. A cluster is marked if it shares an address with one that the user marked
- * or saved as production. An equal cluster ID only makes that possible, because separate clusters that were
- * bootstrapped with the same flags have equal cluster and member IDs. All lists have the newest entry first. Immutable.
+ * Decides whether a cluster is production. A cluster is marked if it has an address that the user marked or saved as
+ * production, and the ID that was seen there. Either alone only makes that possible: one port may be forwarded to
+ * several clusters in turn, a restore changes the ID, and separate clusters that were bootstrapped with the same flags
+ * have equal cluster and member IDs. All lists have the newest entry first. Immutable.
  *
- * @param addresses the addresses that the user marked
+ * @param addresses the addresses that the user marked, and the IDs of marked local clusters
  * @param seen the clusters that have responded at marked addresses
  * @param declined the clusters that the user said are not production, although they resemble one that is
  */
@@ -60,21 +61,19 @@ public record ProductionMarks(List<Address> addresses, List<Seen> seen, List<See
 
     /** Decides for one cluster. A saved production connection counts even if it has never been opened. */
     public Standing standing(ClusterSighting cluster, List<Connection> saved) {
-        if (addresses.stream().anyMatch(cluster::isEntered)) {
+        if (!markedAddressesOf(cluster).isEmpty()) {
             return new Standing.Marked();
         }
         List<Address> production =
                 Stream.concat(savedAddresses(saved), addresses.stream()).toList();
-        if (production.isEmpty()
-                || declined.stream()
-                        .anyMatch(no -> cluster.isEntered(no.address()) && cluster.allowsId(no.clusterId()))) {
+        if (production.isEmpty() || isDeclined(cluster)) {
             return new Standing.Unmarked();
         }
         if (production.stream().anyMatch(address -> leadsTo(address, cluster))) {
             return new Standing.Marked();
         }
         if (!cluster.isPolled()) {
-            return new Standing.Unknown();
+            return cluster.localId().isPresent() ? new Standing.Unmarked() : new Standing.Unknown();
         }
         return production.stream()
                 .filter(address -> mayLeadTo(address, cluster))
@@ -84,14 +83,8 @@ public record ProductionMarks(List<Address> addresses, List<Seen> seen, List<See
                 .orElseGet(Standing.Unmarked::new);
     }
 
-    /** Decides for a connection that is not open, by its environment and its addresses. */
-    public boolean isMarked(Connection connection, List<Connection> saved) {
-        if (connection.kind() == Connection.Kind.PRODUCTION) {
-            return true;
-        }
-        ClusterSighting unopened =
-                new ClusterSighting(connection.form().storageKeys(), "", List.of(), List.of(), false);
-        return standing(unopened, saved) instanceof Standing.Marked;
+    public boolean isMarked(ClusterSighting cluster, List<Connection> saved) {
+        return standing(cluster, saved) instanceof Standing.Marked;
     }
 
     /** Returns the name of a saved production connection that leads to the cluster. */
@@ -99,23 +92,31 @@ public record ProductionMarks(List<Address> addresses, List<Seen> seen, List<See
         return savedName(saved, address -> leadsTo(address, cluster));
     }
 
-    /** Marks the addresses, and forgets that the user declined to. */
+    /** Marks the addresses of a production connection. Its cluster is recorded once it has responded. */
     public ProductionMarks with(List<Address> marked) {
         return new ProductionMarks(
-                Stream.concat(marked.stream(), addresses.stream()).toList(),
-                seen,
-                except(declined, no -> marked.contains(no.address())));
+                Stream.concat(marked.stream(), addresses.stream()).toList(), seen, declined);
     }
 
-    /** Unmarks the addresses that a saved connection has kept while it ceased to be production. */
-    public ProductionMarks afterEdit(Connection old, Connection now) {
+    /** Marks the cluster, and forgets that the user declined to. */
+    public ProductionMarks with(ClusterSighting cluster) {
+        ProductionMarks next = with(cluster.entered());
+        for (Address address : cluster.entered()) {
+            next = next.withMembersAt(address, cluster);
+        }
+        return new ProductionMarks(next.addresses, next.seen, except(declined, no -> isAbout(no, cluster)));
+    }
+
+    /** Unmarks the cluster of a saved connection that has ceased to be production, at the addresses that it has kept. */
+    public ProductionMarks afterEdit(Connection old, Connection now, ClusterPins pins) {
         if (old.kind() != Connection.Kind.PRODUCTION || now.kind() == Connection.Kind.PRODUCTION) {
             return this;
         }
-        List<Address> removed = old.form().storageKeys().stream()
-                .filter(now.form().storageKeys()::contains)
-                .toList();
-        return new ProductionMarks(except(addresses, removed::contains), seen, declined);
+        ClusterSighting cluster = ClusterSighting.ofClosed(old, pins);
+        List<Address> kept = now.form().storageKeys();
+        return unmark(
+                address -> cluster.isEntered(address) && kept.stream().anyMatch(address::isSamePlace),
+                each -> cluster.allowsId(each.clusterId()));
     }
 
     /**
@@ -123,18 +124,41 @@ public record ProductionMarks(List<Address> addresses, List<Seen> seen, List<See
      * not recorded, so that a mark cannot spread by mistake.
      */
     public ProductionMarks withMembersOf(ClusterSighting cluster) {
+        if (!cluster.isPolled() || cluster.clusterId().isEmpty()) {
+            return this;
+        }
+        List<Address> marked = markedAddressesOf(cluster);
+        if (cluster.localId().isPresent()) {
+            return withLocal(cluster, !marked.isEmpty());
+        }
         ProductionMarks next = this;
-        if (cluster.isPolled() && !cluster.clusterId().isEmpty()) {
-            for (Address address : addresses.stream().filter(cluster::isEntered).toList()) {
-                next = next.withMembersAt(address, cluster);
-            }
+        for (Address address : marked) {
+            next = next.withMembersAt(address, cluster);
         }
         return next;
+    }
+
+    /** Records whether a mark at a local cluster's address is its own. Without a tab, its cluster ID is unknown. */
+    private ProductionMarks withLocal(ClusterSighting cluster, boolean isMarked) {
+        if (isMarked) {
+            return addresses.containsAll(cluster.entered()) && hasSeen(cluster) ? this : with(cluster);
+        }
+        if (addresses.stream().noneMatch(cluster::isEntered) || isDeclined(cluster)) {
+            return this;
+        }
+        return declining(cluster.localId().stream(), cluster);
+    }
+
+    private boolean hasSeen(ClusterSighting cluster) {
+        return cluster.entered().stream()
+                .allMatch(address -> withMembersAt(address, cluster).equals(this));
     }
 
     private ProductionMarks withMembersAt(Address address, ClusterSighting cluster) {
         Predicate<Seen> isSame =
                 old -> old.address().equals(address) && old.clusterId().equals(cluster.clusterId());
+        Predicate<Seen> isUnidentified =
+                old -> old.address().equals(address) && old.clusterId().isEmpty();
         List<Address> before = seen.stream()
                 .filter(isSame)
                 .flatMap(old -> old.members().stream())
@@ -149,9 +173,11 @@ public record ProductionMarks(List<Address> addresses, List<Seen> seen, List<See
                 .toList();
         return new ProductionMarks(
                 addresses,
-                Stream.concat(Stream.of(new Seen(address, cluster.clusterId(), members)), except(seen, isSame).stream())
+                Stream.concat(
+                                Stream.of(new Seen(address, cluster.clusterId(), members)),
+                                except(seen, isSame.or(isUnidentified)).stream())
                         .toList(),
-                except(declined, no -> isNew && cluster.isAt(no.address())));
+                except(declined, no -> isNew && cluster.isAt(no.address()) && cluster.allowsId(no.clusterId())));
     }
 
     /**
@@ -160,38 +186,118 @@ public record ProductionMarks(List<Address> addresses, List<Seen> seen, List<See
      */
     public ProductionMarks without(ClusterSighting cluster, List<Connection> saved) {
         List<Address> kept = savedAddresses(saved).toList();
-        List<Address> removed = addresses.stream()
-                .filter(address -> cluster.isEntered(address) || (leadsTo(address, cluster) && !kept.contains(address)))
-                .toList();
-        ProductionMarks rest = new ProductionMarks(
-                except(addresses, removed::contains), except(seen, old -> removed.contains(old.address())), declined);
-        if (rest.standing(cluster, saved) instanceof Standing.Unmarked) {
-            return rest;
+        ProductionMarks rest = unmark(
+                address -> leadsTo(address, cluster) && (cluster.isEntered(address) || !kept.contains(address)),
+                old -> isOf(old, cluster));
+        return rest.standing(cluster, saved) instanceof Standing.Unmarked
+                ? rest
+                : rest.declining(cluster.entered().stream(), cluster);
+    }
+
+    /** Forgets a deleted local cluster, so that the next one of its name does not inherit its mark. */
+    public ProductionMarks withoutLocal(ClusterSighting cluster) {
+        if (!isMarkedLocal(cluster)) {
+            return this;
         }
-        Stream<Seen> refusals =
-                cluster.entered().stream().map(address -> new Seen(address, cluster.clusterId(), List.of()));
+        List<Address> used = seenAt(cluster.localId().orElseThrow())
+                .flatMap(old -> old.members().stream())
+                .toList();
+        return unmark(
+                address -> cluster.isEntered(address) || used.stream().anyMatch(address::isSamePlace),
+                old -> isOf(old, cluster));
+    }
+
+    /** Forgets a cluster at the selected addresses. One stays marked while another cluster is known there. */
+    private ProductionMarks unmark(Predicate<Address> isSelected, Predicate<Seen> isOfCluster) {
+        List<Seen> others = except(seen, old -> isSelected.test(old.address()) && isOfCluster.test(old));
+        Predicate<Address> isVacant =
+                address -> others.stream().noneMatch(old -> old.address().equals(address));
+        return new ProductionMarks(except(addresses, isSelected.and(isVacant)), others, declined);
+    }
+
+    private ProductionMarks declining(Stream<Address> places, ClusterSighting cluster) {
+        Stream<Seen> refusals = places.map(address -> new Seen(address, cluster.clusterId(), List.of()));
         return new ProductionMarks(
-                rest.addresses,
-                rest.seen,
-                Stream.concat(refusals, declined.stream()).toList());
+                addresses, seen, Stream.concat(refusals, declined.stream()).toList());
+    }
+
+    /** Whether the entry is about the cluster, which may have had another ID before a restore or a reset. */
+    private boolean isOf(Seen old, ClusterSighting cluster) {
+        if (isMarkedLocal(cluster)) {
+            return old.clusterId().equals(cluster.clusterId())
+                    || seenAt(cluster.localId().orElseThrow())
+                            .anyMatch(own -> own.clusterId().equals(old.clusterId()));
+        }
+        return cluster.environment() == Connection.Kind.PRODUCTION || cluster.allowsId(old.clusterId());
+    }
+
+    private List<Address> markedAddressesOf(ClusterSighting cluster) {
+        return addresses.stream()
+                .filter(address -> cluster.isEntered(address) && isExpectedAt(address, cluster))
+                .toList();
+    }
+
+    /** Whether the cluster, if it is found at this production address, is the production cluster. */
+    private boolean isExpectedAt(Address address, ClusterSighting cluster) {
+        if (cluster.environment() == Connection.Kind.PRODUCTION || isMarkedLocal(cluster)) {
+            // The mark follows the connection or the directory, also to a restored cluster.
+            return true;
+        }
+        if (isSaidToBeNoProduction(cluster)) {
+            // Only the ID can contradict the user, or a mark that was set before any ID was known.
+            return seenAt(address)
+                    .anyMatch(
+                            old -> old.clusterId().isEmpty() || old.clusterId().equals(cluster.clusterId()));
+        }
+        if (cluster.clusterId().isEmpty() || seenAt(address).findAny().isEmpty()) {
+            // There are no IDs to compare.
+            return !isDeclined(cluster);
+        }
+        return seenAt(address).anyMatch(old -> cluster.allowsId(old.clusterId()));
+    }
+
+    private boolean isMarkedLocal(ClusterSighting cluster) {
+        return cluster.localId().filter(addresses::contains).isPresent();
+    }
+
+    private static boolean isSaidToBeNoProduction(ClusterSighting cluster) {
+        return cluster.environment() == Connection.Kind.TEST || cluster.environment() == Connection.Kind.DEVELOPMENT;
+    }
+
+    private boolean isDeclined(ClusterSighting cluster) {
+        return declined.stream().anyMatch(no -> isAbout(no, cluster));
+    }
+
+    private static boolean isAbout(Seen answer, ClusterSighting cluster) {
+        return cluster.isEntered(answer.address()) && cluster.allowsId(answer.clusterId());
     }
 
     private boolean leadsTo(Address address, ClusterSighting cluster) {
-        return cluster.isAt(address)
-                || seenAt(address)
+        if (cluster.isAt(address)) {
+            return isExpectedAt(address, cluster);
+        }
+        return isExpectedAt(address, cluster)
+                && seenAt(address)
                         .anyMatch(old -> cluster.allowsId(old.clusterId())
                                 && old.members().stream().anyMatch(cluster::isAt));
     }
 
     /** Compares the cluster IDs or, if nothing has responded at the address yet, the URLs. */
     private boolean mayLeadTo(Address address, ClusterSighting cluster) {
-        return seenAt(address).findAny().isPresent()
-                ? seenAt(address).anyMatch(old -> old.clusterId().equals(cluster.clusterId()))
-                : cluster.mayBeAt(address);
+        if (seenAt(address).findAny().isEmpty()) {
+            return cluster.isAt(address) || cluster.mayBeAt(address);
+        }
+        if (seenAt(address).anyMatch(old -> old.clusterId().equals(cluster.clusterId()))) {
+            return true;
+        }
+        // Production may have been restored with a new ID.
+        return cluster.isAt(address)
+                && !isSaidToBeNoProduction(cluster)
+                && cluster.localId().isEmpty();
     }
 
     private Stream<Seen> seenAt(Address address) {
-        return seen.stream().filter(old -> old.address().equals(address));
+        return seen.stream().filter(old -> old.address().isSamePlace(address));
     }
 
     private static Optional<String> savedName(List<Connection> saved, Predicate<Address> isWanted) {

@@ -9,9 +9,11 @@ import io.e3fx.app.session.connection.Address;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Origin;
 import io.e3fx.app.session.connection.Ownership;
+import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.RecentExports;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.members.ObservedCluster;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,8 @@ public final class SettingsStore {
     private final ObjectProperty<Settings.Dividers> dividers;
     private final ObjectProperty<String> selectedTab;
     private final ObjectProperty<KnownClusters> clusters;
+    private final ObservableValue<ProductionMarks> production;
+    private final ObservableValue<ClusterPins> pins;
     private volatile Settings settings;
     private boolean hasWarned;
 
@@ -74,6 +78,8 @@ public final class SettingsStore {
         columns = stored(settings.dividers().columns());
         selectedTab = stored(settings.selectedTab());
         clusters = stored(settings.clusters());
+        production = clusters.map(KnownClusters::production);
+        pins = clusters.map(KnownClusters::pins);
         connections = new SimpleObjectProperty<>(settings.clusters().connections());
         connections.subscribe(now -> {
             hasWarned = false;
@@ -167,6 +173,10 @@ public final class SettingsStore {
         return clusters.map(known -> List.of(known.connections(), known.open())).subscribe((_, _) -> changed.run());
     }
 
+    public ObservableValue<ClusterPins> pinsProperty() {
+        return pins;
+    }
+
     public ClusterPins pins() {
         return clusters.get().pins();
     }
@@ -221,7 +231,20 @@ public final class SettingsStore {
 
     /** The clusters marked as production. */
     public ObservableValue<ProductionMarks> productionProperty() {
-        return clusters.map(KnownClusters::production);
+        return production;
+    }
+
+    /** Describes the cluster of the tab with this connection name, which may be empty. */
+    public ClusterSighting sighting(String name, KeyspaceSession session, ObservedCluster members) {
+        ConnectionSettings access = session.access();
+        Origin own = new Origin(name, access.storageKeys());
+        boolean isProduction = access.cautions().contains(WriteCaution.PRODUCTION);
+        // An edit may have moved the saved connection away from the tab.
+        Connection.Kind environment = OpenCluster.find(name, connections.get())
+                .filter(saved -> saved.origin().sharesAddress(own))
+                .map(Connection::kind)
+                .orElse(isProduction ? Connection.Kind.PRODUCTION : Connection.Kind.OTHER);
+        return ClusterSighting.of(access, environment, session.etcdClusterId(), members);
     }
 
     public void markProduction(List<Address> addresses) {
@@ -294,7 +317,37 @@ public final class SettingsStore {
         if (access.localId().isPresent() && !source.equals(id)) {
             clusters.set(clusters.get().without(source));
         }
+        if (access.localId().isEmpty()) {
+            inherit(
+                    KeyspaceIds.own(
+                            KeyspaceIds.waiting(clusterId),
+                            ownership("", access),
+                            clusters.get().keyspaceIds()),
+                    id);
+        }
         return id;
+    }
+
+    /** Passes a cluster's marks and open keys to the next cluster that is opened at these addresses. It keeps its own. */
+    public void bequeath(String etcdClusterId, ConnectionSettings access) {
+        Origin tab = new Origin("", access.storageKeys());
+        for (String id :
+                KeyspaceIds.ofCluster(etcdClusterId, tab, clusters.get().keyspaceIds())) {
+            rememberMarks(
+                    KeyspaceIds.waiting(id), marks(KeyspaceIds.waiting(id)).and(marks(id)));
+            rememberTabs(KeyspaceIds.waiting(id), tabs(id));
+        }
+    }
+
+    private void inherit(String waitingId, String id) {
+        if (!clusters.get().has(waitingId)) {
+            return;
+        }
+        rememberMarks(id, marks(id).and(marks(waitingId)));
+        if (tabs(id).paths().isEmpty()) {
+            rememberTabs(id, tabs(waitingId));
+        }
+        clusters.set(clusters.get().without(waitingId));
     }
 
     /** Forgets a keyspace of a deleted local cluster. */

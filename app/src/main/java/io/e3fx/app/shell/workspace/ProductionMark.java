@@ -48,7 +48,7 @@ final class ProductionMark {
         show();
         return members.subscribe((_, _) -> membersChanged())
                 .and(settingsStore.productionProperty().subscribe((_, _) -> show()))
-                .and(settingsStore.connectionsProperty().subscribe((_, _) -> show()));
+                .and(settingsStore.onConnectionsChanged(this::connectionsChanged));
     }
 
     void toggle() {
@@ -69,8 +69,13 @@ final class ProductionMark {
         }
     }
 
+    private void connectionsChanged() {
+        cluster = sighting();
+        show();
+    }
+
     private void mark() {
-        settingsStore.remember(marks().with(cluster.entered()).withMembersOf(cluster));
+        settingsStore.remember(marks().with(cluster));
     }
 
     private void unmark() {
@@ -103,7 +108,8 @@ final class ProductionMark {
     }
 
     private ClusterSighting sighting() {
-        return ClusterSighting.of(page.session().access(), page.session().etcdClusterId(), members.getValue());
+        String name = page.host().ownership(page.cluster()).own().name();
+        return settingsStore.sighting(name, page.session(), members.getValue());
     }
 
     private ProductionMarks marks() {

@@ -132,6 +132,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                                 ? texts.get("stale.memberData.needsLogin")
                                 : context.failureMessages().apply(problem)));
         Runnable reopen = () -> host.showOtherCluster(cluster, cluster.session().access());
+        Runnable switchCluster =
+                () -> host.showOtherCluster(cluster, cluster.session().access().forAnyCluster());
         stale = new StaleBanner(
                 cluster.session().access().via(),
                 cluster.memberActions(),
@@ -139,7 +141,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 memberData,
                 () -> host.startLocalCluster(cluster),
                 cluster.session()::reconnect,
-                () -> host.showOtherCluster(cluster, cluster.session().access().forAnyCluster()),
+                switchCluster,
                 () -> follow(new Link.SignIn()),
                 () -> commands.run(AppCommand.REFRESH),
                 context);
@@ -154,6 +156,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 settingsStore.columnsProperty(),
                 () -> new EmptyKeyspace(page, cluster, commands),
                 context);
+        if (!cluster.memberActions().isLocal()) {
+            center.editor().setOnSwitchCluster(switchCluster);
+        }
         connectSearch(page, keyCommands, host);
         treePane = new TreePane(cluster, center, commands, search, operations, host.clipboard(), context);
         FirstV2Key.follow(page, center, commands, settingsStore);

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
+import io.e3fx.app.connect.Connection.Kind;
 import io.e3fx.app.session.connection.Address;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.shell.settings.ProductionMarks.Standing;
+import io.e3fx.client.transport.Endpoint;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +38,50 @@ class ProductionMarksTest {
         assertThat(marks.standing(seen(C, "id", B, C), List.of())).isEqualTo(MARKED);
         assertThat(marks.standing(seen(C, "id", C), List.of())).isEqualTo(new Standing.Possible(A));
         assertThat(marks.standing(seen(B, "reused", B), List.of())).isEqualTo(UNMARKED);
-        assertThat(marks.standing(seen(B, "restored", A, B), List.of())).isEqualTo(MARKED);
+        assertThat(marks.standing(seen(B, "restored", A, B), List.of())).isEqualTo(new Standing.Possible(A));
+    }
+
+    @Test
+    void anotherClusterAtAMarkedAddressNeitherGetsNorRemovesTheMark() {
+        ClusterSighting staging = seen(Kind.TEST, A, "staging", A);
+        ClusterSighting unnamed = seen(A, "staging", A);
+        ProductionMarks answered = marks.without(unnamed, List.of()).with(addresses(A));
+
+        assertThat(marks.withMembersOf(staging).withMembersOf(unnamed)).isEqualTo(marks);
+        assertThat(marks.standing(staging, List.of())).isEqualTo(UNMARKED);
+        assertThat(marks.standing(unnamed, List.of())).isEqualTo(new Standing.Possible(A));
+        assertThat(answered.standing(unnamed, List.of())).isEqualTo(UNMARKED);
+        assertThat(answered.standing(seen(Kind.TEST, A, "id", A), List.of())).isEqualTo(MARKED);
+        assertThat(marks.with(staging).without(staging, List.of())).isEqualTo(marks);
+    }
+
+    @Test
+    void productionConnectionPassesItsMarkToTheRestoredCluster() {
+        ProductionMarks restored = marks.withMembersOf(seen(Kind.PRODUCTION, A, "restored", A, B));
+
+        assertThat(restored.standing(seen(B, "restored", B), List.of())).isEqualTo(MARKED);
+    }
+
+    @Test
+    void markOfALocalClusterSurvivesResetAndMoveButNotDeletion() {
+        ProductionMarks byAddress = marked(seen(LOCAL, "first", LOCAL));
+        ProductionMarks opened = byAddress.withMembersOf(openLocal(LOCAL, "first"));
+        ProductionMarks moved = opened.withMembersOf(openLocal(C, "second"));
+
+        assertThat(byAddress.standing(closedLocal(LOCAL), List.of())).isEqualTo(MARKED);
+        assertThat(opened.standing(closedLocal(C), List.of())).isEqualTo(MARKED);
+        assertThat(opened.standing(openLocal(C, "second"), List.of())).isEqualTo(MARKED);
+        assertThat(moved.withoutLocal(ClusterSighting.ofClosed("local-1", List.of())))
+                .isEqualTo(ProductionMarks.NONE);
+    }
+
+    @Test
+    void localClusterAtAPortThatWasForwardedToProductionIsNotMarked() {
+        ProductionMarks opened = marked(seen(LOCAL, "id", LOCAL)).withMembersOf(openLocal(LOCAL, "own"));
+
+        assertThat(opened.standing(openLocal(LOCAL, "own"), List.of())).isEqualTo(UNMARKED);
+        assertThat(opened.standing(closedLocal(LOCAL), List.of())).isEqualTo(UNMARKED);
+        assertThat(opened.standing(connecting(LOCAL), List.of())).isEqualTo(MARKED);
     }
 
     @Test
@@ -95,11 +141,25 @@ class ProductionMarksTest {
     }
 
     private static ClusterSighting connecting(String entered) {
-        return new ClusterSighting(addresses(entered), "", List.of(), List.of(), false);
+        return new ClusterSighting(addresses(entered), "", List.of(), List.of(), false, Kind.OTHER, Optional.empty());
     }
 
     private static ClusterSighting seen(String entered, String id, String... members) {
-        return new ClusterSighting(addresses(entered), id, addresses(members), addresses(members), true);
+        return seen(Kind.OTHER, entered, id, members);
+    }
+
+    private static ClusterSighting seen(Kind environment, String entered, String id, String... members) {
+        return new ClusterSighting(
+                addresses(entered), id, addresses(members), addresses(members), true, environment, Optional.empty());
+    }
+
+    private static ClusterSighting openLocal(String address, String id) {
+        List<Address> own = addresses(address);
+        return new ClusterSighting(own, id, own, own, true, Kind.OTHER, Optional.of(new Address("local-1")));
+    }
+
+    private static ClusterSighting closedLocal(String address) {
+        return ClusterSighting.ofClosed("local-1", List.of(Endpoint.parse(address)));
     }
 
     private static Connection saved(String addresses, String ssh) {

@@ -3,6 +3,7 @@ package io.e3fx.client.admin;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.OutcomeUnknownException;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.admin.MemberFault.Effect;
 import io.e3fx.client.http.Failover;
@@ -48,7 +49,8 @@ public final class AdminClient implements AutoCloseable {
 
     /** Creates a client that authenticates with the user and password in {@code options}. */
     public AdminClient(Endpoint member, ClientOptions options) {
-        this(member, new Transport(options));
+        // A member without the v2 API needs the password for this API too.
+        this(member, new Transport(options.withPasswordGuard(PasswordGuard.NONE)));
     }
 
     /** Creates a client that uses the connections of another one. */

@@ -33,6 +33,10 @@ public record Response(Endpoint endpoint, int status, HttpHeaders headers, BodyS
     // The size limit for a text or error body. etcd never sends a longer one.
     private static final int MAX_TEXT_BYTES = 1 << 20;
 
+    Optional<String> clusterId() {
+        return headers.firstValue("X-Etcd-Cluster-Id");
+    }
+
     public boolean isSuccess() {
         return status >= 200 && status < 300;
     }
@@ -103,12 +107,7 @@ public record Response(Endpoint endpoint, int status, HttpHeaders headers, BodyS
     /** Wraps {@code value} in a {@code Reply}, together with the metadata from this response's headers. */
     public <T> Reply<T> reply(T value) {
         return new Reply<>(
-                value,
-                number("X-Etcd-Index"),
-                number("X-Raft-Index"),
-                number("X-Raft-Term"),
-                headers.firstValue("X-Etcd-Cluster-Id"),
-                endpoint);
+                value, number("X-Etcd-Index"), number("X-Raft-Index"), number("X-Raft-Term"), clusterId(), endpoint);
     }
 
     @Override

@@ -4,10 +4,12 @@ import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.WriteRule;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Exchange;
+import io.e3fx.client.transport.FailureText;
 import io.e3fx.client.transport.HttpChannel;
 import io.e3fx.client.transport.NotSentException;
 import io.e3fx.client.transport.RequestBudget;
@@ -21,6 +23,8 @@ import java.util.Optional;
 
 /** Sends one request to one endpoint, over persistent connections. Thread-safe. */
 public final class Transport implements AutoCloseable {
+
+    private static final int NOT_FOUND = 404;
 
     private final ClientOptions options;
     private final Optional<String> authorization;
@@ -141,9 +145,53 @@ public final class Transport implements AutoCloseable {
     }
 
     private Response exchange(Endpoint endpoint, Request request) throws IOException, InterruptedException {
+        PasswordGuard guard = options.passwordGuard();
+        boolean hasPassword = authorization.isPresent()
+                && authorization.equals(options.credentials().map(Credentials::header));
+        if (!hasPassword || !guard.isActive()) {
+            return exchange(endpoint, request, authorization);
+        }
+        try {
+            Optional<Boolean> checked = guard.isHttpRecipient(endpoint);
+            boolean isRecipient = checked.isPresent() ? checked.get() : checkRecipient(endpoint);
+            Response response = exchange(endpoint, request, isRecipient ? authorization : Optional.empty());
+            if (!guard.allows(response.clusterId())
+                    || (!isRecipient && response.clusterId().isPresent())) {
+                guard.lost(endpoint);
+            }
+            return response;
+        } catch (IOException e) {
+            guard.lost(endpoint);
+            throw e;
+        }
+    }
+
+    /**
+     * Compares the cluster ID, which the v2 API also sends to a guest. Returns false for a server without that API, which
+     * neither reveals its ID over HTTP nor has any use for the password.
+     */
+    private boolean checkRecipient(Endpoint endpoint) throws IOException, InterruptedException {
+        Optional<String> clusterId;
+        boolean lacksV2;
+        try (Response response = exchange(endpoint, Request.get("/v2/members"), Optional.empty())) {
+            response.text();
+            clusterId = response.clusterId();
+            lacksV2 = clusterId.isEmpty() && response.status() == NOT_FOUND;
+        } catch (NotSentException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new NotSentException(FailureText.of(e), e);
+        }
+        options.passwordGuard().check(clusterId);
+        options.passwordGuard().checkedHttp(endpoint, !lacksV2);
+        return !lacksV2;
+    }
+
+    private Response exchange(Endpoint endpoint, Request request, Optional<String> login)
+            throws IOException, InterruptedException {
         Map<String, String> headers = new HashMap<>(options.headers());
         request.body().ifPresent(body -> headers.put("Content-Type", body.contentType()));
-        authorization.ifPresent(value -> headers.put("Authorization", value));
+        login.ifPresent(value -> headers.put("Authorization", value));
         var message = new HttpChannel.Message(
                 endpoint,
                 request.method().name(),

@@ -1,10 +1,13 @@
 package io.e3fx.client.v3;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.cluster.ClusterClient;
@@ -21,6 +24,7 @@ import io.e3fx.testkit.Writes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -99,6 +103,25 @@ interface BothApisContract extends ContractPart {
         assertThat(set(user, "/app/mine/k", Ttl.NONE)).isPositive();
         assertRejected(() -> set(user, "/app/other", Ttl.NONE), Reason.PERMISSION_DENIED);
         assertRejected(() -> set(mistyped, "/app/mine/k", Ttl.NONE), Reason.PERMISSION_DENIED);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    default void anotherClusterIsRecognizedBeforeItGetsThePassword(ApiVersion api) throws Exception {
+        servers().enableAuth(api);
+        ClusterIdentity expected = new ClusterIdentity("/", options().scheduler(), Optional.of("1"));
+        // The client accepts any response, and a server that got this password would deny the permission.
+        ClusterClient client = servers()
+                .client(
+                        api,
+                        options()
+                                .withCredentials(new Credentials("anna", "wrong"))
+                                .withPasswordGuard(expected.passwordGuard()));
+
+        assertThatThrownBy(() -> client.newestIndex(TreePath.ROOT.range()))
+                .isInstanceOfSatisfying(
+                        EtcdException.class,
+                        failure -> assertThat(failure.reason()).isEqualTo(Reason.OTHER_CLUSTER));
     }
 
     private static long set(ClusterClient client, String key, Ttl ttl) throws Exception {

@@ -1,6 +1,7 @@
 package io.e3fx.client.v3.rpc;
 
 import io.e3fx.client.Credentials;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.Scheduler;
@@ -25,6 +26,7 @@ final class Login {
     private static final Duration REJECTION_PAUSE = Duration.ofSeconds(5);
 
     private final Optional<Credentials> user;
+    private final PasswordGuard guard;
     private final V3Transport transport;
     private final Scheduler clock;
 
@@ -44,7 +46,8 @@ final class Login {
     private long rejectedNanos;
     private long nextRenewalNanos;
 
-    Login(Optional<Credentials> user, V3Transport transport, Scheduler clock) {
+    Login(Optional<Credentials> user, PasswordGuard guard, V3Transport transport, Scheduler clock) {
+        this.guard = guard;
         this.clock = clock;
         this.nextRenewalNanos = clock.nanoTime();
         this.user = user;
@@ -114,6 +117,9 @@ final class Login {
 
     private Optional<String> authenticate(Endpoint endpoint, Credentials credentials)
             throws IOException, GrpcException, InterruptedException {
+        if (guard.isActive()) {
+            guard.check(GuestIdentity.read(transport, endpoint));
+        }
         AuthenticateRequest request = AuthenticateRequest.newBuilder()
                 .setName(credentials.user())
                 .setPassword(credentials.password())

@@ -71,7 +71,7 @@ public final class V3Calls {
                 endpoints,
                 options,
                 transport,
-                new Login(options.credentials(), transport, options.scheduler()),
+                new Login(options.credentials(), options.passwordGuard(), transport, options.scheduler()),
                 new ReadableKeys(),
                 new DatabaseSize(),
                 new Learners(),
@@ -352,7 +352,7 @@ public final class V3Calls {
 
     /** Tries a login. It does not use this connection's token, which a change of the password may have revoked. */
     public PasswordCheck checkPassword(String user, String password) throws InterruptedException {
-        Login none = new Login(Optional.empty(), transport, scheduler());
+        Login none = new Login(Optional.empty(), options.passwordGuard(), transport, scheduler());
         V3Calls guest = new V3Calls(
                 List.of(rotation.current()), options, transport, none, readableKeys, database, learners, versions);
         try {
@@ -451,8 +451,7 @@ public final class V3Calls {
                 positive(header.getRevision()),
                 OptionalLong.empty(),
                 positive(header.getRaftTerm()),
-                // Treat cluster ID 0 as unknown: it means that the response has no header.
-                Optional.of(header.getClusterId()).filter(id -> id != 0).map(Long::toHexString),
+                GuestIdentity.idIn(header),
                 endpoint);
     }
 

@@ -227,7 +227,7 @@ class TableWindowTest extends EditorWindow {
                 .filteredOn(item -> !item.isDisable())
                 .extracting(MenuItem::getText)
                 .doesNotContain("Copy");
-        assertThat(treeMenu()).extracting(MenuItem::getText).contains("Copy to another cluster\u2026");
+        assertThat(treeMenu()).extracting(MenuItem::getText).contains("Copy to\u2026");
 
         driver.reveal("/k");
         assertThat(treeMenu()).anyMatch(item -> "Copy".equals(item.getText()) && !item.isDisable());

@@ -228,7 +228,10 @@ final class TransferDialog extends RequestDialog {
 
     private static String title(Request request, Texts texts) {
         int count = request.sources().size();
-        if (request.targetCluster().isPresent() && request.command() != Command.COPY_TO) {
+        if (request.command() == Command.COPY_TO) {
+            return texts.get("transfer.copyTo.title");
+        }
+        if (request.targetCluster().isPresent()) {
             return texts.get(
                     "transfer.import.title", count, request.targetCluster().get());
         }

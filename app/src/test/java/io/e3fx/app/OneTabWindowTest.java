@@ -152,7 +152,7 @@ class OneTabWindowTest extends KitWindow {
         put("/_private", "1");
         connectByAddress();
         driver.expect("its row", () -> driver.isInTree("/_private") && driver.isUsable("#api-v2"));
-        assertThat(menuItems()).contains("Copy to the other API\u2026").doesNotContain("New directory\u2026");
+        assertThat(menuItems()).contains("Switch between v3 and v2 keys").doesNotContain("New directory\u2026");
         assertNoV2Words();
         driver.reveal("/_private");
         driver.expect("its value", () -> driver.value().equals("1"));
@@ -195,7 +195,7 @@ class OneTabWindowTest extends KitWindow {
         driver.requireLive(ApiVersion.V3);
         driver.expect("the key", () -> driver.isInTree("/k"));
         assertThat(driver.count("#api-v2")).isZero();
-        assertThat(menuItems()).doesNotContain("Copy to the other API\u2026");
+        assertThat(menuItems()).doesNotContain("Switch between v3 and v2 keys");
     }
 
     private void assertNoV2Words() {

@@ -8,6 +8,7 @@ import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.LocalClusterControl;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.changes.ChangeLogs;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.shell.MainWindow;
 import io.e3fx.app.shell.settings.Settings;
@@ -79,6 +80,9 @@ public final class Wiring {
         JournalFolder journals =
                 new JournalFolder(home.orElseGet(Wiring::userSettings).resolve("journal"));
         executor.execute(journals::sweep);
+        ChangeLogs changeLogs =
+                new ChangeLogs(home.orElseGet(Wiring::userSettings).resolve("changes"), executor);
+        changeLogs.sweep(environment.scheduler().instant());
         PageContext context = new PageContext(
                 background,
                 texts,
@@ -86,6 +90,7 @@ public final class Wiring {
                 environment,
                 new Drafts(home.orElseGet(Wiring::userSettings).resolve("drafts"), background),
                 journals,
+                changeLogs,
                 choices);
         theme = new Theme(settings.preferences().appearance());
         theme.zoomPercentProperty().set(settings.preferences().zoomPercent());

@@ -82,14 +82,15 @@ class ArchitectureTest {
             keys.tabs: keys.drafts keys.editor keys.tree page session.connection ui ui.diff
             keys.tree: format session.. ui
             keys.undo: copyas format keys.editor keys.tree page session.. ui ui.diff
-            local: cluster.members connect.snapshot local.experiments page session.connection ui
-            local.experiments: cluster.timeline page ui
+            local: cluster.members connect.snapshot local.experiments page session.changes session.connection ui
+            local.experiments: cluster.timeline page session.changes ui
             local.logs: cluster.members local page session.. ui ui.text ui.value
             page: copyas format keys.editor keys.tree session.. ui ui.diff ui.value
             paste:
             session: session.connection session.history session.maintenance session.members \
                 session.activity session.requests ssh
             session.activity: session.members
+            session.changes: session.connection
             session.check: session.connection session.members ssh
             session.connection: session.v2 ssh
             session.history:
@@ -106,7 +107,7 @@ class ArchitectureTest {
                 cluster.activity local.experiments local.logs cluster.clients page session.. shell.settings ssh ui \
                 ui.diff ui.text ui.value
             ssh:
-            ui: session.connection
+            ui: session.changes session.connection
             ui.diff: format ui ui.text
             ui.text: format ui
             ui.value: format ui ui.text

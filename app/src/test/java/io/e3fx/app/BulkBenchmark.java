@@ -179,7 +179,7 @@ class BulkBenchmark {
                     InstantSource.system());
             finish(
                     () -> FxExtension.onFx(
-                            () -> driver.workspace().cluster().tasks().start(label, job, _ -> {})),
+                            () -> driver.workspace().cluster().tasks().start(label, job, () -> 0, _ -> {})),
                     driver);
         }
     }

@@ -18,6 +18,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.launcher.health.SilentMember;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.testkit.MemberFlags;
+import io.e3fx.testkit.SentRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -91,6 +92,23 @@ class HealthWindowTest extends KitWindow {
 
         assertThat(check.resultNow().failure())
                 .contains(new ConnectionFinding.NotServing(new SilentMember(silent, Optional.of(metrics))));
+    }
+
+    @Test
+    void nospaceBannerDisarmsOnlyThatAlarmAndKeepsTheHistory() {
+        connect();
+        cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.NOSPACE);
+        cluster.raiseAlarm(cluster.member("m1"), Alarm.Kind.CORRUPT);
+        driver.advance(Duration.ofSeconds(2));
+        driver.open("overview");
+
+        driver.click("#disarm-nospace");
+        driver.click("#dialog-action");
+
+        assertThat(cluster.http("POST", "/v3/maintenance/alarm", "{}"))
+                .contains("CORRUPT")
+                .doesNotContain("NOSPACE");
+        assertThat(cluster.traffic().takeRequests()).noneMatch(SentRequest.named("Compact"));
     }
 
     @Test

@@ -2,16 +2,21 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.console.RequestsTool;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.LineId;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.session.changes.ChangeLogId;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,6 +184,73 @@ class NextMorningTasksTest extends EditorWindow {
         driver.expect(
                 "only the project",
                 () -> driver.shows("Only /teams/shop") && hasLine("/teams/shop/limit") && !hasLine("/teams/blog"));
+    }
+
+    @Test
+    void copiesTodaysChangesOnProductionIntoATicket() throws Throwable {
+        put("/limit", "10");
+        cluster.enableAuth();
+        connect("shop", cluster, () -> {
+            driver.enter("#connect-user", TestCluster.ROOT.user());
+            driver.enter("#connect-password", TestCluster.ROOT.password());
+            driver.click("#connection-keychain");
+        });
+        driver.choose(AppCommand.PRODUCTION);
+        goToLimit();
+        appendAndSave("-secret");
+        driver.click("#dialog-action");
+        long saved = cluster.revision();
+        driver.choose(AppCommand.RENAME);
+        driver.expect("the dialog", () -> driver.hasFocus("#transfer-place"));
+        driver.type("max\n");
+        driver.expect("the move", () -> get("/max").equals("10-secret"));
+        run("user add eve:secret");
+        run("put /typed secret");
+        run("del /missing");
+        driver.open("access");
+        driver.click("#accounts-ADD_USER");
+        driver.type("bob\tsecret\tsecret");
+        driver.enter("#production-word", "production");
+        driver.click("#dialog-action");
+
+        restart(() -> {});
+        driver.requireLive(ApiVersion.V3);
+        driver.click("My changes");
+        driver.click("#changeLog-copy");
+
+        List<String> ticket = FxExtension.onFx(
+                        () -> Clipboard.getSystemClipboard().getString())
+                .lines()
+                .toList();
+        assertThat(ticket.getFirst()).startsWith("Changes in shop");
+        assertThat(ticket.stream().skip(1).map(line -> line.replaceFirst("^[-\\d]{10} [:\\d]{8} \\S+  ", "")))
+                .containsExactly(
+                        "root  Write key  /limit  Applied  revision " + saved,
+                        "root  Move  /limit → /max  Applied  revision " + (saved + 1),
+                        "root  Run command  user add eve  Applied",
+                        "root  Run command  put /typed  Applied  revision " + (saved + 2),
+                        "root  Run command  del /missing  Not changed",
+                        "root  Add user  bob  Applied");
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        Path log = home.resolve("changes").resolve(ChangeLogId.ofSaved("shop").fileName());
+        assertThat(log).content().doesNotContain("secret");
+
+        driver.click("Home");
+        driver.click(".home-entry.home-row .menu-button");
+        driver.click("Delete");
+        assertThat(log).doesNotExist();
+        driver.click("#toast-action");
+        assertThat(log).content().contains("/typed");
+    }
+
+    private void run(String command) {
+        driver.choose(RequestsTool.RUN);
+        driver.enter("#run-line", command);
+        driver.click("#dialog-action");
+        driver.settle();
+        driver.type("production\n");
+        driver.expect("the response", () -> driver.isUsable("#run-response"));
+        driver.click("#dialog-cancel");
     }
 
     private void connect(String name, TestCluster target, Runnable fillIn) {

@@ -63,6 +63,27 @@ class ProductionTasksTest extends KitWindow {
         assertThat(get("/limit")).contains("mine");
     }
 
+    @Test
+    void undoAsksNoMoreThanItsChangeAndEndsWithItsTab() {
+        driver.choose(AppCommand.RENAME);
+        driver.expect("the dialog", () -> driver.hasFocus("#transfer-place"));
+        driver.type("max\n");
+        driver.click("#toast-action");
+        assertThat(driver.isUsable("#production-word")).isFalse();
+        assertThat(driver.texts()).contains("Undo").anyMatch(text -> text.startsWith("Undo this change in production"));
+        driver.click("#dialog-action");
+        assertThat(get("/limit")).isEqualTo("new");
+
+        driver.reveal("/limit");
+        driver.choose(AppCommand.DELETE);
+        driver.click("#dialog-action");
+        driver.expect("Undo", () -> driver.isUsable("#toast-action"));
+        while (driver.hasWorkspace()) {
+            driver.choose(AppCommand.CLOSE_TAB);
+        }
+        assertThat(driver.isUsable("#toast-action")).isFalse();
+    }
+
     private void confirmOnce(String text) {
         driver.expect(text, () -> driver.showsPartly(text));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();

@@ -270,6 +270,25 @@ class SeveralTabsWindowTest extends EditorWindow {
         assertRecentCount(0);
     }
 
+    @Test
+    void wrongPasswordIsAskedAgainBeforeAnotherTabsPrompt() throws Throwable {
+        restart(() -> Files.writeString(home.resolve("settings.json"), """
+                    {"version":2,"connections":[%1$s,%2$s],"open":[%1$s,%2$s]}""".formatted(
+                "{\"name\":\"orders\",\"addresses\":\"%s\",\"user\":\"ann\",\"api\":\"v3\"}".formatted(cluster.url()),
+                "{\"name\":\"other\",\"addresses\":\"%s\",\"user\":\"bob\"}"
+                        .formatted(kit.cluster().url()))));
+        Hold login = cluster.traffic().holdResponses();
+        driver.enter("#ask-password", "typo");
+        driver.click("#dialog-action");
+        driver.expect("no prompt during the sign-in", () -> driver.dialogs().isEmpty());
+        login.release();
+
+        driver.expect("the retry", () -> driver.shows("Password for orders"));
+        driver.type("ann-password\n");
+        driver.expect("the next prompt", () -> driver.shows("Password for other"));
+        driver.press(KeyCode.ESCAPE);
+    }
+
     private void requestSandboxAndLeave() {
         select(0);
         driver.click("#connection-sandbox");

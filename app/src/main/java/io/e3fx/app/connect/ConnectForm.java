@@ -323,6 +323,11 @@ public record ConnectForm(
         }
     }
 
+    /** The tunnel's SSH host; empty if there is none, or it is invalid. */
+    public Optional<SshHost> validSshHost() {
+        return SshHost.isValid(ssh) ? Optional.of(new SshHost(ssh, sshKey)) : Optional.empty();
+    }
+
     private SshHost sshHost() throws InvalidFieldException {
         if (!SshHost.isValid(ssh)) {
             throw new InvalidFieldException(Field.SSH, ssh);

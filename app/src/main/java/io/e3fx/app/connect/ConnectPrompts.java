@@ -14,8 +14,11 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
@@ -24,6 +27,7 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.PasswordField;
 import javafx.scene.control.TextArea;
 import javafx.stage.Window;
+import javafx.util.Subscription;
 
 /** The dialogs that ask the user for a connection's passwords, or to approve its SSH host key or tunnel command. */
 public final class ConnectPrompts {
@@ -104,17 +108,29 @@ public final class ConnectPrompts {
      */
     public static SshPrompt.Handler sshHandler(
             PromptQueue queue, Supplier<Optional<ConnectionSettings>> selectedTab, FxMailbox mailbox, Texts texts) {
-        return prompt -> {
-            BlockingQueue<Optional<String>> replies = new ArrayBlockingQueue<>(1);
-            Subscriptions asking = new Subscriptions();
-            mailbox.post(() -> asking.add(queue.add(
-                    dialog -> needsLogin(dialog, prompt.host(), selectedTab.get()),
-                    owner -> asking.add(ask(owner, prompt, texts, replies::offer)::close))));
-            try {
-                return replies.take();
-            } catch (InterruptedException e) {
-                mailbox.post(asking::close);
-                throw e;
+        return new SshPrompt.Handler() {
+            private final Map<SshHost, Subscription> logins = new HashMap<>();
+
+            @Override
+            public Optional<String> ask(SshPrompt prompt) throws InterruptedException {
+                BlockingQueue<Optional<String>> replies = new ArrayBlockingQueue<>(1);
+                Subscriptions asking = new Subscriptions();
+                mailbox.post(() -> asking.add(queue.add(
+                        prompt.host(), dialog -> needsLogin(dialog, prompt.host(), selectedTab.get()), owner -> {
+                            logins.computeIfAbsent(prompt.host(), host -> queue.reserve(Set.of(host)));
+                            asking.add(showSsh(owner, prompt, texts, replies::offer)::close);
+                        })));
+                try {
+                    return replies.take();
+                } catch (InterruptedException e) {
+                    mailbox.post(asking::close);
+                    throw e;
+                }
+            }
+
+            @Override
+            public void loginEnded(SshHost host) {
+                mailbox.post(() -> Optional.ofNullable(logins.remove(host)).ifPresent(Subscription::unsubscribe));
             }
         };
     }
@@ -135,7 +151,7 @@ public final class ConnectPrompts {
                 .isPresent();
     }
 
-    private static Form ask(Window owner, SshPrompt prompt, Texts texts, Consumer<Optional<String>> replied) {
+    private static Form showSsh(Window owner, SshPrompt prompt, Texts texts, Consumer<Optional<String>> replied) {
         Controls ui = new Controls(texts, "ssh");
         if (prompt.isHostKey()) {
             TextArea hostKey = ui.id("host-key", FormArea.readOnly(prompt.message()));

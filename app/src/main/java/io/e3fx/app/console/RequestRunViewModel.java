@@ -3,6 +3,9 @@ package io.e3fx.app.console;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.paste.TabAddresses;
+import io.e3fx.app.session.changes.ChangeIntent;
+import io.e3fx.app.session.changes.ChangeKind;
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.requests.RequestSender;
 import io.e3fx.app.session.requests.Secrets;
 import io.e3fx.app.ui.Latest;
@@ -27,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
@@ -242,26 +246,38 @@ final class RequestRunViewModel implements AutoCloseable {
                 ready.name().equals("watch"));
         output = Optional.of(out);
         ObservedCluster cluster = members.get();
-        Retries.Call<String> work = () -> run(ready, cluster, out);
-        if (ready.isStoppable()) {
-            running.request(work, this::finish, this::fail);
-        } else {
-            page.context().background().change(work, this::finish, this::fail);
+        Retries.Call<Ran> work = () -> run(ready, cluster, out);
+        Consumer<Ran> done = ran -> finish(ran.remarks());
+        String subject = RequestLogLine.subject(ready, page.session().access().separator());
+        if (!ready.isStoppable()) {
+            page.context()
+                    .background()
+                    .change(new ChangeIntent<>(ChangeKind.COMMAND, subject, Ran::result), work, done, this::fail);
+            return;
         }
+        if (ready.effect() != RequestEffect.READ) {
+            page.gate().log(ChangeKind.COMMAND, subject).accept(ChangeResult.of(ChangeResult.Outcome.SENT));
+        }
+        running.request(work, done, this::fail);
     }
 
+    private record Ran(String remarks, ChangeResult result) {}
+
     /** Sends the request, writes the response to {@code out}, and describes the outcome. Blocks. */
-    private String run(RunPlan.Ready ready, ObservedCluster cluster, Output out)
+    private Ran run(RunPlan.Ready ready, ObservedCluster cluster, Output out)
             throws EtcdException, InterruptedException {
         RequestSender entry = sender.asOneEntry();
         List<String> remarks = new ArrayList<>();
+        ChangeResult.Outcome outcome;
         if (ready.command().isPresent()) {
-            remarks.addAll(new TabConnection(texts, entry, entered(), cluster, ready.effect())
-                    .run(ready.command().get(), out));
+            TabConnection connection = new TabConnection(texts, entry, entered(), cluster, ready.effect());
+            remarks.addAll(connection.run(ready.command().get(), out));
+            outcome = connection.outcome();
         } else {
             Scheduler clock = page.session().access().scheduler();
             long startedAt = clock.nanoTime();
             RawReply reply = entry.send(ready.request());
+            outcome = RequestLogLine.ofStatus(reply.status());
             remarks.add(texts.get(
                     "run.responded", reply.status(), clock.since(startedAt).toMillis(), reply.endpoint()));
             out.append(reply.body().getBytes(StandardCharsets.UTF_8));
@@ -272,7 +288,7 @@ final class RequestRunViewModel implements AutoCloseable {
         if (out.isFull()) {
             remarks.add(texts.get("run.full"));
         }
-        return texts.join(remarks.stream().distinct());
+        return new Ran(texts.join(remarks.stream().distinct()), RequestLogLine.result(ready.request(), outcome, entry));
     }
 
     private List<Endpoint> entered() {

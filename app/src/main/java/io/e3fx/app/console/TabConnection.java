@@ -1,7 +1,9 @@
 package io.e3fx.app.console;
 
 import com.google.protobuf.Message;
+import io.e3fx.app.page.WritePermissions.Target;
 import io.e3fx.app.paste.TabAddresses;
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.requests.CommandCalls;
 import io.e3fx.app.session.requests.RequestSender;
 import io.e3fx.app.ui.Texts;
@@ -31,6 +33,7 @@ final class TabConnection implements V3Connection {
     private final ObservedCluster cluster;
     private final RequestEffect approved;
     private final List<String> remarks = new ArrayList<>();
+    private ChangeResult.Outcome outcome = ChangeResult.Outcome.FAILED;
 
     /**
      * Creates the connection.
@@ -56,7 +59,15 @@ final class TabConnection implements V3Connection {
     List<String> run(EmbeddedCommand command, OutputStream out) {
         int status = command.run(this, out);
         remarks.addFirst(text(status == 0 ? "done" : "failed", status));
+        if (status == 0) {
+            outcome = ChangeResult.Outcome.APPLIED;
+        }
         return remarks;
+    }
+
+    /** How the command has ended. */
+    ChangeResult.Outcome outcome() {
+        return outcome;
     }
 
     @Override
@@ -97,6 +108,7 @@ final class TabConnection implements V3Connection {
             throw new ClientException(large.reason(), tooMany(texts, large));
         } catch (EtcdException failure) {
             if (failure.is(EtcdException.Reason.OUTCOME_UNKNOWN)) {
+                outcome = ChangeResult.Outcome.UNKNOWN;
                 remarks.add(text("unknown"));
             } else if (failure.is(FailureCause.RESPONSE_TOO_LARGE)) {
                 remarks.add(text("narrow"));

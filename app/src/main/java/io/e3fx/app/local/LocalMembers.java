@@ -4,6 +4,7 @@ import io.e3fx.app.cluster.members.Downtime;
 import io.e3fx.app.cluster.members.FaultMeter;
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.cluster.members.MemberActions;
+import io.e3fx.app.cluster.members.MemberActions.Setup;
 import io.e3fx.app.local.LocalViewModel.Pending;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.LocalLogin;
@@ -235,6 +236,7 @@ public final class LocalMembers implements MemberActions {
         failure.accept(Optional.empty());
         List<String> warned = cluster.warnings();
         inFlight.addAll(commands);
+        Consumer<Optional<String>> logged = cluster.log().begin(commands);
         FaultMeter.Baseline baseline = commands.stream().anyMatch(FaultMeter::canStopWrites)
                 ? meter.startMeasuring()
                 : FaultMeter.Baseline.NONE;
@@ -246,6 +248,7 @@ public final class LocalMembers implements MemberActions {
                     }
                 },
                 problem -> {
+                    logged.accept(problem);
                     commands.forEach(inFlight::remove);
                     commandEndedAt = Optional.of(background.scheduler().instant());
                     faults.invalidate();

@@ -42,6 +42,7 @@ public final class LocalViewModel implements AutoCloseable {
         STOP
     }
 
+    private final LocalLog log = new LocalLog();
     private final ClusterControl control;
     private final ClusterTexts texts;
     private final Background background;
@@ -258,6 +259,10 @@ public final class LocalViewModel implements AutoCloseable {
                 start(() -> {});
             }
         });
+    }
+
+    public LocalLog log() {
+        return log;
     }
 
     /** Deletes the stopped cluster with its folder. {@code done} receives the error, if any. */

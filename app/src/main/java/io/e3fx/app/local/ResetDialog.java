@@ -128,7 +128,10 @@ public final class ResetDialog extends RequestDialog {
         boolean wasRunning = cluster.state().isRunning();
         Runnable release = backup.take();
         cancelButton().setDisable(true);
+        Consumer<Optional<String>> logged =
+                cluster.log().begin("Reset" + entered.map(file -> " " + file).orElse(""));
         cluster.reset(checked, problem -> {
+            logged.accept(problem);
             release.run();
             if (problem.isPresent()) {
                 failed(problem.get());

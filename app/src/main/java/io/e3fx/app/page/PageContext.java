@@ -1,6 +1,7 @@
 package io.e3fx.app.page;
 
 import io.e3fx.app.keys.editor.Drafts;
+import io.e3fx.app.session.changes.ChangeLogs;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Texts;
@@ -21,6 +22,7 @@ import io.e3fx.keyspace.run.JournalFolder;
  * @param environment provides the clock, threads and network
  * @param drafts the unsaved edits
  * @param journals the old values of tasks, for undo
+ * @param changeLogs what the user has changed through each connection
  * @param choices the display options for values
  */
 public record PageContext(
@@ -30,18 +32,19 @@ public record PageContext(
         Environment environment,
         Drafts drafts,
         JournalFolder journals,
+        ChangeLogs changeLogs,
         ValueChoices choices) {
 
     /** Returns a copy that uses a {@linkplain Texts#variant variant} of the texts. */
     public PageContext variant(String name) {
         Texts variant = texts.variant(name);
         return new PageContext(
-                background, variant, new FailureMessages(variant), environment, drafts, journals, choices);
+                background, variant, new FailureMessages(variant), environment, drafts, journals, changeLogs, choices);
     }
 
     /** Returns a copy with the services that belong to one cluster. */
     public PageContext with(Background ownBackground, FailureMessages ownMessages) {
-        return new PageContext(ownBackground, texts, ownMessages, environment, drafts, journals, choices);
+        return new PageContext(ownBackground, texts, ownMessages, environment, drafts, journals, changeLogs, choices);
     }
 
     /** Returns the two values of a key as a diff shows them. Call it on the FX thread. */

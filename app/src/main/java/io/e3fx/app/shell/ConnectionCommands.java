@@ -10,6 +10,7 @@ import io.e3fx.app.connect.KeychainEdit;
 import io.e3fx.app.connect.KeychainPasswords;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.WindowHost;
+import io.e3fx.app.session.changes.ChangeLogId;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.shell.ConnectionOpener.Request;
@@ -229,12 +230,15 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         // Only the toast's undo action retains the deleted passwords.
         Map<String, String> deleted = new HashMap<>();
         keychain.submit(connection.name(), () -> edit, deleted::putAll);
+        Consumer<ChangeLogId> restoreLog = context.changeLogs().delete(ChangeLogId.ofSaved(connection.name()));
         host.toastWithAction(
                 text("connection.deleted", connection.name()),
                 text("changes.undo"),
                 () -> {
                     List<Connection> others = all();
-                    restore(connection.named(Connections.freeName(others, connection.name())), clusterId);
+                    String name = Connections.freeName(others, connection.name());
+                    restore(connection.named(name), clusterId);
+                    restoreLog.accept(ChangeLogId.ofSaved(name));
                     keychain.submit(connection.name(), () -> KeychainEdit.restoring(deleted, others), _ -> {});
                 },
                 settingsStore.connectionsProperty().map(saved -> saved.contains(connection)));
@@ -386,6 +390,8 @@ final class ConnectionCommands implements WelcomePage.Connecting {
                 .map(was -> was.with(was.form().withPasswords(shownPassword, "")));
         KeychainEdit edit = KeychainEdit.between(before, all()).saving(old, connection);
         keychain.submit(connection.name(), () -> edit, _ -> {});
+        old.ifPresent(was ->
+                context.changeLogs().move(ChangeLogId.ofSaved(was.name()), ChangeLogId.ofSaved(connection.name())));
         old.ifPresent(was -> editListeners.forEach(listener -> listener.accept(was, connection)));
     }
 

@@ -7,6 +7,7 @@ import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.KeychainPasswords;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.WindowHost;
+import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.check.CheckResult;
 import io.e3fx.app.session.check.ConnectionCheck;
@@ -19,8 +20,10 @@ import io.e3fx.app.ssh.TunnelException;
 import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.PromptQueue;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.EtcdException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -217,6 +220,7 @@ final class ConnectionOpener {
         private BooleanSupplier isAwaited;
         private Phase phase = Phase.QUEUED;
         private Subscription running = Subscription.EMPTY;
+        private Optional<Subscription> signIn = Optional.empty();
         private boolean remembersPassword;
 
         Attempt(Request request, Mode mode) {
@@ -239,6 +243,7 @@ final class ConnectionOpener {
 
         private void finish(Runnable outcome) {
             if (attempts.remove(this)) {
+                signIn.ifPresent(Subscription::unsubscribe);
                 outcome.run();
                 target.ended();
                 startNext();
@@ -254,10 +259,17 @@ final class ConnectionOpener {
         }
 
         private void ask(Connection found) {
-            running = prompts.add(_ -> false, _ -> prompt(found));
+            running = prompts.add(this, _ -> false, _ -> prompt(found));
         }
 
         private void prompt(Connection found) {
+            if (signIn.isEmpty()) {
+                // The password can only be checked through the connection's own tunnel, which may prompt too.
+                signIn = Optional.of(prompts.reserve(found.form()
+                        .validSshHost()
+                        .<Set<?>>map(ssh -> Set.of(this, ssh))
+                        .orElse(Set.of(this))));
+            }
             boolean canRemember = ownerOfPassword(found).isPresent();
             ConnectPrompts.askPassword(host.window(), found, canRemember, context.texts(), reply -> {
                 remembersPassword = reply.filter(typed -> typed.secrets() == Connection.Secrets.KEYCHAIN)
@@ -308,27 +320,38 @@ final class ConnectionOpener {
             }
         }
 
-        /** Checks a password that is to be remembered. Blocks, and returns the action to run next on the FX thread. */
+        /** Checks a password that the user has typed. Blocks, and returns the action to run next on the FX thread. */
         private Runnable verify(ConnectionSettings access, Connection ready) throws InterruptedException {
             Runnable show = () -> target.accept(access, connection.with(ready.form()), isAwaited.getAsBoolean());
+            Runnable retry = () -> {
+                if (mode == Mode.RESTORE || isAwaited.getAsBoolean()) {
+                    ask(ready);
+                } else {
+                    fail(() -> dialogs.create(ready, target).show(ready));
+                }
+            };
             if (!remembersPassword) {
-                return () -> finish(show);
+                return signIn.isPresent() && isRejected(access) ? retry : () -> finish(show);
             }
             CheckResult check =
                     new ConnectionCheck(access, context.environment().scheduler(), _ -> {}).run();
             if (check.failure().orElse(null) instanceof ConnectionFinding.WrongUser) {
-                return () -> {
-                    if (mode == Mode.RESTORE || isAwaited.getAsBoolean()) {
-                        ask(ready);
-                    } else {
-                        fail(() -> dialogs.create(ready, target).show(ready));
-                    }
-                };
+                return retry;
             }
             return () -> finish(() -> {
                 show.run();
                 rememberPassword(ready, check);
             });
+        }
+
+        /** The tab reports every other failure. Blocks. */
+        private static boolean isRejected(ConnectionSettings access) throws InterruptedException {
+            try (var _ = access.hold()) {
+                ClusterAccounts.checkLogin(access);
+                return false;
+            } catch (EtcdException failure) {
+                return failure.mayNeedLogin();
+            }
         }
 
         /** Opens the dialog, or only offers it if the user has turned to something else. */

@@ -2,6 +2,7 @@ package io.e3fx.app.shell;
 
 import io.e3fx.app.local.LocalState;
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.changes.ChangeLogId;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.settings.ClusterSighting;
 import io.e3fx.client.ApiVersion;
@@ -44,6 +45,10 @@ final class LocalConnection {
         return Stream.of(ApiVersion.values())
                 .map(api -> KeyspaceSession.keyspaceId(storageId, api))
                 .toList();
+    }
+
+    ChangeLogId changeLog() {
+        return ChangeLogId.ofLocal(storageId);
     }
 
     /** Applies the cluster's state, and returns whether its sessions may reach other members than before. */

@@ -5,6 +5,7 @@ import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.WindowHost;
+import io.e3fx.app.session.changes.LoggedChange;
 import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.LocalLogin;
@@ -22,6 +23,7 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.launcher.cluster.ClusterSummary;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +77,16 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
 
     /** Keeps the cluster's present and future tabs up to date. */
     void follow(LocalViewModel cluster, Supplier<Node> startView) {
+        cluster.log().writeTo((kind, subject) -> {
+            Instant at = context.clock().instant();
+            Consumer<LoggedChange> log = context.changeLogs()
+                    .begin(
+                            connection(cluster).changeLog(),
+                            () -> context.background()
+                                    .mailbox()
+                                    .post(() -> host.warn(context.texts().get("changeLog.notSaved"))));
+            return result -> log.accept(new LoggedChange(at, "", ApiVersion.V3, kind, subject, 0, 0, result.outcome()));
+        });
         subscriptions.add(cluster.stateProperty().subscribe(state -> stateChanged(cluster, state)));
         subscriptions.add(
                 cluster.pendingProperty().subscribe((before, _) -> pendingChanged(cluster, before, startView)));
@@ -204,6 +216,7 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
     public void forget(LocalViewModel cluster) {
         pagesOf(cluster).forEach(tabs::close);
         settingsStore.remember(marks().withoutLocal(sighting(cluster)));
+        var _ = context.changeLogs().delete(connection(cluster).changeLog());
         for (String id : connection(cluster).storageIds()) {
             context.drafts().delete(id, problem -> host.warn(context.texts().get("deleteCluster.draftsKept", problem)));
             settingsStore.forget(id);

@@ -109,14 +109,7 @@ public final class MainWindow implements AutoCloseable {
         RecentAddresses recent = new RecentAddresses(settingsStore);
         KeychainUpdates keychain =
                 new KeychainUpdates(passwords, settingsStore.connectionsProperty()::get, messages, context);
-        this.remoteTabs = new RemoteTabs(
-                stage,
-                tabs,
-                factory,
-                keychain,
-                recent,
-                settingsStore,
-                context.background().mailbox());
+        this.remoteTabs = new RemoteTabs(stage, tabs, factory, keychain, recent, settingsStore, context);
         this.connections =
                 new ConnectionCommands(messages, remoteTabs, requests, settingsStore, passwords, keychain, context);
         this.edits = new ConnectionEdits(remoteTabs, connections, settingsStore);

@@ -3,6 +3,9 @@ package io.e3fx.app.shell;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.changes.ChangeLogId;
+import io.e3fx.app.session.changes.ChangeLogs;
 import io.e3fx.app.session.connection.ConnectionEvent;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
@@ -29,6 +32,7 @@ final class RemoteTabs {
     private final KeychainUpdates keychain;
     private final SettingsStore settingsStore;
     private final FxMailbox mailbox;
+    private final ChangeLogs changeLogs;
     private final RecentAddresses recent;
     private final TabEvents events;
 
@@ -39,14 +43,15 @@ final class RemoteTabs {
             KeychainUpdates keychain,
             RecentAddresses recent,
             SettingsStore settingsStore,
-            FxMailbox mailbox) {
+            PageContext context) {
         this.window = window;
         this.tabs = tabs;
         this.factory = factory;
         this.keychain = keychain;
         this.recent = recent;
         this.settingsStore = settingsStore;
-        this.mailbox = mailbox;
+        this.mailbox = context.background().mailbox();
+        this.changeLogs = context.changeLogs();
         this.events = new TabEvents(tabs.pane().getTabs(), this::changed);
     }
 
@@ -269,6 +274,10 @@ final class RemoteTabs {
     void set(Tab tab, RemoteTab state) {
         if (!state.access().cautions().equals(pages(tab).access().cautions())) {
             markIfProduction(state.access());
+        }
+        if (state(tab).name().isEmpty() && !state.name().isEmpty()) {
+            // The tab has been saved as a connection.
+            changeLogs.move(ChangeLogId.of(pages(tab).access()), ChangeLogId.ofSaved(state.name()));
         }
         pages(tab).setCautions(state.access().cautions());
         tabs.setRemote(tab, state, title(state));

@@ -29,7 +29,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Tab;
@@ -58,6 +60,7 @@ final class TabHost extends WindowMessages implements PagesHost {
     private final PageContext context;
     private Optional<Tab> ownTab = Optional.empty();
     private String ownTitle = "";
+    private BooleanProperty offersActions = new SimpleBooleanProperty(true);
 
     TabHost(Shared shared, SettingsStore settingsStore, PageContext context) {
         super(shared.window(), shared.toasts(), context.texts());
@@ -76,6 +79,19 @@ final class TabHost extends WindowMessages implements PagesHost {
     @Override
     Optional<String> clusterName() {
         return ownTab.filter(tab -> tabs.hasOtherThan(tab::equals)).map(_ -> ownTitle);
+    }
+
+    @Override
+    ObservableValue<Boolean> offersActions() {
+        // A task that the closing has cancelled reports afterwards.
+        boolean isClosed = ownTab.isPresent() && tabs.all().stream().noneMatch(pages -> equals(pages.host()));
+        return isClosed ? new SimpleBooleanProperty(false) : offersActions;
+    }
+
+    @Override
+    public void withdrawActions() {
+        offersActions.set(false);
+        offersActions = new SimpleBooleanProperty(true);
     }
 
     @Override

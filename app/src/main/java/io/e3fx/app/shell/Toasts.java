@@ -9,8 +9,10 @@ import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.icons.Icon;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Bounds;
 import javafx.geometry.Insets;
@@ -28,8 +30,13 @@ final class Toasts extends VBox {
      * A toast's content.
      *
      * @param cluster supplies the name to put before the text, while one is needed; it is never logged
+     * @param offersAction becomes false when the page that would run the toast's action closes
      */
-    record Message(String text, Supplier<Optional<String>> cluster) {}
+    record Message(String text, Supplier<Optional<String>> cluster, ObservableValue<Boolean> offersAction) {
+        Message(String text, Supplier<Optional<String>> cluster) {
+            this(text, cluster, new SimpleBooleanProperty(true));
+        }
+    }
 
     private static final Duration SHORT = Duration.ofSeconds(3);
     private static final Duration LONG = Duration.ofSeconds(12);
@@ -123,7 +130,10 @@ final class Toasts extends VBox {
             getChildren().remove(toast);
             run.run();
         });
-        toast.getPrimaryActions().add(button);
+        Subscription offering = ((Message) toast.getUserData())
+                .offersAction()
+                .subscribe(isOffered -> toast.getPrimaryActions().setAll(isOffered ? List.of(button) : List.of()));
+        toast.parentProperty().subscribe((_, _) -> offering.unsubscribe());
     }
 
     private Notification add(Message message, Icon icon, String tone) {

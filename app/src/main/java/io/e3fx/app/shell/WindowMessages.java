@@ -4,6 +4,7 @@ import io.e3fx.app.page.WindowHost;
 import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.app.ui.Texts;
 import java.util.Optional;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.stage.Window;
 
@@ -25,8 +26,13 @@ class WindowMessages implements WindowHost {
         return Optional.empty();
     }
 
+    /** Whether the action of a toast that is shown now can still run. */
+    ObservableValue<Boolean> offersActions() {
+        return new SimpleBooleanProperty(true);
+    }
+
     private Toasts.Message named(String text) {
-        return new Toasts.Message(text, this::clusterName);
+        return new Toasts.Message(text, this::clusterName, offersActions());
     }
 
     @Override

@@ -95,8 +95,14 @@ final class SshAttempt implements Attempt {
 
     @Override
     public TunnelFailure run() throws InterruptedException {
-        TunnelFailure failure = runOnce();
-        return needsIpv4 && !isReady ? runOnce() : failure;
+        try {
+            TunnelFailure failure = runOnce();
+            return needsIpv4 && !isReady ? runOnce() : failure;
+        } finally {
+            if (hasFailedLogin()) {
+                prompts.loginEnded(route.host());
+            }
+        }
     }
 
     private TunnelFailure runOnce() throws InterruptedException {
@@ -180,6 +186,9 @@ final class SshAttempt implements Attempt {
                     return unreadable(missing.get(), lastLines);
                 }
                 isReady = true;
+                if (hasPrompted) {
+                    prompts.loginEnded(route.host());
+                }
                 lastLines.clear();
                 onReady.accept(new Proxy(Proxy.Type.SOCKS, socks), files);
             } else if (askpass.isPresent() && askpass.get().isSignal(line)) {

@@ -21,6 +21,9 @@ public record SshPrompt(SshHost host, String text) {
          * closes the prompt.
          */
         Optional<String> ask(SshPrompt prompt) throws InterruptedException;
+
+        /** Reports that a login that has prompted has succeeded or failed, and will not ask again. */
+        default void loginEnded(SshHost host) {}
     }
 
     /**

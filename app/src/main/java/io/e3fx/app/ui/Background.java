@@ -1,5 +1,8 @@
 package io.e3fx.app.ui;
 
+import io.e3fx.app.session.changes.ChangeIntent;
+import io.e3fx.app.session.changes.ChangeKind;
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.client.DefectException;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
@@ -83,20 +86,54 @@ public final class Background {
         return start(() -> callback(work, done, observed), defect -> failed.accept(DefectException.inRead(defect)));
     }
 
-    /** Like {@link #request}, for work that changes something. It passes the {@link #gate}. After a defect, its outcome is unknown. */
-    public <T> void change(Retries.Call<T> work, Consumer<? super T> done, Consumer<? super EtcdException> failed) {
+    /**
+     * Like {@link #request}, for work that changes a cluster. It passes the {@link #gate}, which logs it. After a defect,
+     * its outcome is unknown.
+     */
+    public <T> void change(
+            ChangeIntent<T> intent,
+            Retries.Call<T> work,
+            Consumer<? super T> done,
+            Consumer<? super EtcdException> failed) {
         gate.admit(
                 () -> {
+                    Consumer<ChangeResult> log = gate.log(intent.kind(), intent.subject());
                     var _ = start(
-                            () -> callback(work, done, failed),
+                            () -> callback(() -> logged(intent, work, log), done, failed),
                             defect -> failed.accept(DefectException.inWrite(defect)));
                 },
                 failed);
     }
 
+    /** Changes something other than a page's cluster, such as a file. A page's gate can only log that something was sent. */
+    public <T> void change(Retries.Call<T> work, Consumer<? super T> done, Consumer<? super EtcdException> failed) {
+        change(
+                new ChangeIntent<T>(ChangeKind.OTHER, "", _ -> ChangeResult.of(ChangeResult.Outcome.SENT)),
+                work,
+                done,
+                failed);
+    }
+
+    /** Logs on the work's thread, because the FX thread runs no callback once the app is exiting. */
+    private static <T> T logged(ChangeIntent<T> intent, Retries.Call<T> work, Consumer<ChangeResult> log)
+            throws EtcdException, InterruptedException {
+        ChangeResult result = ChangeResult.of(ChangeResult.Outcome.UNKNOWN);
+        try {
+            T value = work.call();
+            result = intent.result().apply(value);
+            return value;
+        } catch (EtcdException failure) {
+            result = ChangeResult.of(failure);
+            throw failure;
+        } finally {
+            log.accept(result);
+        }
+    }
+
     /** Like {@link #change}, for one write. */
-    public void write(Retries.Call<WriteOutcome> work, Consumer<? super WriteOutcome> done) {
-        change(work, done, failure -> done.accept(WriteOutcome.of(failure)));
+    public void write(
+            ChangeIntent<WriteOutcome> intent, Retries.Call<WriteOutcome> work, Consumer<? super WriteOutcome> done) {
+        change(intent, work, done, failure -> done.accept(WriteOutcome.of(failure)));
     }
 
     /**

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javafx.event.EventHandler;
@@ -18,14 +19,14 @@ import javafx.util.Subscription;
 
 /**
  * Opens the prompts of background work one at a time, and only when they cannot receive keys that were meant for something
- * else: no dialog is open, and the user has stopped typing. Confined to the FX thread.
+ * else: no dialog is open, the user has stopped typing, and no other sign-in is about to ask again. Confined to the FX thread.
  */
 public final class PromptQueue implements AutoCloseable {
 
     private static final Duration TYPING_PAUSE = Duration.ofSeconds(3);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
-    private record Prompt(Predicate<Window> mayCover, Consumer<Window> show) {}
+    private record Prompt(Object signIn, Predicate<Window> mayCover, Consumer<Window> show) {}
 
     private record Keystroke(Node target, long timeNanos) {}
 
@@ -33,6 +34,7 @@ public final class PromptQueue implements AutoCloseable {
     private final FxMailbox mailbox;
     private final Ticker checking;
     private final List<Prompt> waiting = new ArrayList<>();
+    private final List<Set<?>> signIns = new ArrayList<>();
     private final EventHandler<InputEvent> inputFilter = this::noteInput;
     private final Subscription following;
     private Window top;
@@ -50,14 +52,30 @@ public final class PromptQueue implements AutoCloseable {
     /**
      * Shows a prompt as soon as that is safe. Unsubscribing withdraws it if it still waits.
      *
+     * @param signIn identifies who asks, for {@link #reserve}
      * @param mayCover whether an open dialog needs the reply, so that the prompt must not wait for it to close
      * @param show opens the prompt with the given owner
      */
-    public Subscription add(Predicate<Window> mayCover, Consumer<Window> show) {
-        Prompt prompt = new Prompt(mayCover, show);
+    public Subscription add(Object signIn, Predicate<Window> mayCover, Consumer<Window> show) {
+        Prompt prompt = new Prompt(signIn, mayCover, show);
         waiting.add(prompt);
         showNext();
         return () -> waiting.remove(prompt);
+    }
+
+    /**
+     * Admits only the prompts of one sign-in, until unsubscribed. Whoever has mistyped a password expects its prompt
+     * again, and would type it into any other.
+     *
+     * @param members the sign-in, and those that it waits for
+     */
+    public Subscription reserve(Set<?> members) {
+        signIns.add(members);
+        return () -> {
+            if (signIns.remove(members) && !waiting.isEmpty()) {
+                mailbox.post(this::showNext);
+            }
+        };
     }
 
     @Override
@@ -96,7 +114,11 @@ public final class PromptQueue implements AutoCloseable {
         if (!main.isShowing() || isTyping()) {
             return false;
         }
-        return top.equals(main) || prompt.mayCover().test(top);
+        if (!top.equals(main)) {
+            return prompt.mayCover().test(top);
+        }
+        // A later reservation is that of a tunnel or a dialog, and does not wait for an earlier one.
+        return signIns.isEmpty() || signIns.getLast().contains(prompt.signIn());
     }
 
     private boolean isTyping() {

@@ -1,5 +1,7 @@
 package io.e3fx.app.ui;
 
+import io.e3fx.app.session.changes.ChangeKind;
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
 import io.e3fx.icons.Icon;
@@ -14,7 +16,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.stage.Window;
 
 /**
- * Makes every write to production say so once, before it is sent. Other clusters pass without a question.
+ * Makes every write to production say so once, before it is sent. Other clusters pass without a question. On every cluster, it adds the write to the connection's {@link Log}.
  *
  * <p>An action declares its {@link Impact} in its own dialog ({@link RequestDialog#writesThrough}, {@link Form#writing}),
  * or else with {@link #confirm}. The user's consent holds only while the confirmed code runs, so a step that follows a
@@ -36,8 +38,26 @@ public final class WriteGate {
         }
     }
 
+    private static final String SAVE = "review";
+
     private final ObjectProperty<Optional<Production>> production = new SimpleObjectProperty<>(Optional.empty());
     private Impact confirmed = Impact.NONE;
+    private Log log = (_, _) -> _ -> {};
+
+    /** Takes a line for each write. */
+    public interface Log {
+        /** Notes that a write starts. Its result may be passed on any thread. Neither blocks nor fails. */
+        Consumer<ChangeResult> begin(ChangeKind kind, String subject);
+    }
+
+    public void setLog(Log connectionLog) {
+        log = connectionLog;
+    }
+
+    /** Logs a confirmed write that does not go through {@link Background#change}, once its result is passed. */
+    public Consumer<ChangeResult> log(ChangeKind kind, String subject) {
+        return log.begin(kind, subject);
+    }
 
     public void setProduction(Optional<Production> now) {
         production.set(now);
@@ -53,13 +73,18 @@ public final class WriteGate {
 
     /** Runs a change, after a question if the cluster is production and no dialog of this action has said so. */
     public void confirm(Impact impact, String what, Runnable change) {
-        confirm(impact, what, List.of(), 0, change);
+        confirm(impact, SAVE, what, List.of(), 0, change);
     }
 
-    /** Like {@link #confirm(Impact, String, Runnable)}, and lists the first of the keys. */
-    public void confirm(Impact impact, String what, List<String> keys, int keyCount, Runnable change) {
+    /**
+     * Like {@link #confirm(Impact, String, Runnable)}, and lists the first of the keys.
+     *
+     * @param name names the texts of the question about one key, whose button says what it does
+     */
+    public void confirm(Impact impact, String name, String what, List<String> keys, int keyCount, Runnable change) {
         confirm(
                 impact,
+                name,
                 form -> {
                     form.add(Nodes.paragraph(what, "dialog-path"));
                     if (!keys.isEmpty()) {
@@ -74,21 +99,25 @@ public final class WriteGate {
 
     /** Like {@link #confirm(Impact, String, Runnable)}. {@code describe} adds the change to the question, if one is asked. */
     public void confirm(Impact impact, Consumer<Form> describe, Runnable change) {
+        confirm(impact, SAVE, describe, change);
+    }
+
+    private void confirm(Impact impact, String name, Consumer<Form> describe, Runnable change) {
         if (!asks(impact, confirmed)) {
             change.run();
             return;
         }
-        Form question = question(impact);
+        Form question = question(impact, name);
         describe.accept(question);
         question.confirm(() -> runConfirmed(impact, change));
     }
 
-    private Form question(Impact impact) {
+    private Form question(Impact impact, String oneKeyName) {
         Production cluster = production.get().orElseThrow();
         Window owner = cluster.window().get();
         if (impact == Impact.ONE_KEY) {
             // The title names production, so this question needs no line.
-            String name = cluster.doubt().isPresent() ? "review.possible" : "review";
+            String name = cluster.doubt().isPresent() ? oneKeyName + ".possible" : oneKeyName;
             Form review = new Form(
                     owner, Icon.SAVE, cluster.texts(), name, cluster.name().get());
             review.widen();
@@ -118,7 +147,7 @@ public final class WriteGate {
             return;
         }
         Texts texts = production.get().orElseThrow().texts();
-        question(Impact.NO_KEY)
+        question(Impact.NO_KEY, SAVE)
                 .paragraph(texts.get("production.undeclared"))
                 .ask(
                         () -> write,

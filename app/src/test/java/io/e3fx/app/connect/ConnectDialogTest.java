@@ -223,6 +223,25 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     }
 
     @Test
+    void sshLoginEndsBeforeAnotherPromptOpens(FxRobot robot) throws Exception {
+        SshHost host = new SshHost("bastion");
+        Future<Optional<String>> reply = executor.submit(() -> prompts.ask(new SshPrompt(host, "Password:")));
+        expect(() -> robot.lookup("#ssh-secret").tryQuery().isPresent());
+        List<String> shown = new ArrayList<>();
+        robot.interact(() -> {
+            var _ = queue.add(this, _ -> false, _ -> shown.add("etcd"));
+            robot.lookup("#dialog-action").queryButton().fire();
+        });
+        assertThat(reply.get(30, TimeUnit.SECONDS)).isPresent();
+        kit.clock().advance(Duration.ofSeconds(5));
+        FxExtension.flush();
+        assertThat(shown).isEmpty();
+
+        prompts.loginEnded(host);
+        expect(() -> !shown.isEmpty());
+    }
+
+    @Test
     void onlyTheCheckedHostMayPromptOverTheDialog() {
         List<Boolean> mayPrompt = FxExtension.onFx(() -> {
             dialog.showAndCheck(Connection.of(SshConnectionTest.form("bastion")));

@@ -12,6 +12,7 @@ import io.e3fx.app.local.FakeControl;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.changes.ChangeLogs;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.SettingsFile;
@@ -92,6 +93,7 @@ class MainWindowTest {
                 kit.environment(),
                 new Drafts(folder, background),
                 new JournalFolder(folder),
+                new ChangeLogs(folder, Runnable::run),
                 new ValueChoices());
         theme = new Theme(Settings.Appearance.LIGHT);
         clusters = new LocalClusters(new ClusterHome(folder), _ -> control, new ClusterTexts(texts), background);

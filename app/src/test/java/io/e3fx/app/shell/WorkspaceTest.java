@@ -21,6 +21,7 @@ import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Session;
+import io.e3fx.app.session.changes.ChangeLogs;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.session.connection.Ownership;
@@ -99,6 +100,7 @@ class WorkspaceTest {
                 kit.environment(),
                 new Drafts(folder, background),
                 new JournalFolder(folder),
+                new ChangeLogs(folder, Runnable::run),
                 new ValueChoices());
         KeyspaceSession.Opener opener = (feed, members, requests) -> new Session(
                 ConnectionSettings.of(UNREACHABLE).withEnvironment(kit.environment()), feed, members, requests);
@@ -209,6 +211,9 @@ class WorkspaceTest {
     }
 
     private record StubHost(Window window) implements PagesHost {
+        @Override
+        public void withdrawActions() {}
+
         @Override
         public void startLocalCopy(Path snapshot, long revision) {}
 

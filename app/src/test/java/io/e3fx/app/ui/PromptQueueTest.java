@@ -46,8 +46,8 @@ class PromptQueueTest {
         PromptQueue queue = FxExtension.onFx(() -> new PromptQueue(main, mailbox));
         robot.interact(() -> {
             field.fireEvent(typed("a"));
-            queue.add(_ -> false, _ -> shown.add("withdrawn")).unsubscribe();
-            var _ = queue.add(_ -> false, _ -> shown.add("background"));
+            queue.add(this, _ -> false, _ -> shown.add("withdrawn")).unsubscribe();
+            var _ = queue.add(this, _ -> false, _ -> shown.add("background"));
         });
         kit.clock().advance(Duration.ofSeconds(2));
         robot.interact(() -> field.fireEvent(Keystrokes.composed("", "ni")));
@@ -61,7 +61,7 @@ class PromptQueueTest {
 
         robot.interact(() -> {
             Stream.of(typed("b"), pressed("ENTER")).forEach(field::fireEvent);
-            var _ = queue.add(_ -> false, _ -> shown.add("requested"));
+            var _ = queue.add(this, _ -> false, _ -> shown.add("requested"));
             queue.close();
         });
         assertThat(shown).containsExactly("background", "requested");

@@ -52,6 +52,22 @@ public final class MemberQuotas {
         return "--quota-backend-bytes=" + (quotaBytes == Long.MAX_VALUE ? -1 : quotaBytes);
     }
 
+    /** Whether the quota of each member that reports its size is known, and none {@linkplain #isFull is full}. */
+    public static boolean areAllBelow(
+            List<ObservedMember> members, Function<ObservedMember, Optional<MemberFacts>> facts) {
+        List<ObservedMember> measured =
+                members.stream().filter(member -> member.status().isPresent()).toList();
+        for (ObservedMember member : measured) {
+            Maintenance.Status status = member.status()
+                    .orElseThrow()
+                    .orQuota(facts.apply(member).orElse(MemberFacts.NONE).quotaBytes());
+            if (status.quotaBytes().isEmpty() || isFull(member.id(), status, status.quotaBytes())) {
+                return false;
+            }
+        }
+        return !measured.isEmpty();
+    }
+
     /**
      * Whether one write can make a member raise NOSPACE, for which etcd adds the request's size to the database's. If the
      * quota is unknown, that is assumed of a member that has raised the active alarm.

@@ -12,6 +12,9 @@ import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.ClusterAccounts;
+import io.e3fx.app.session.changes.ChangeIntent;
+import io.e3fx.app.session.changes.ChangeKind;
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Dialogs;
@@ -31,6 +34,7 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -124,6 +128,7 @@ public final class AccountsTool implements Tool {
             LocalRoot local =
                     new LocalRoot(page.cluster().localCluster(), page.session().access(), fields.storesPassword());
             background.change(
+                    intent(action, selection, input),
                     () -> apply(action, selection, input, enablesBoth, local),
                     outcome -> {
                         if (action == Action.SIGN_IN && isClosed.get()) {
@@ -154,6 +159,40 @@ public final class AccountsTool implements Tool {
                         }
                     });
         });
+    }
+
+    private ChangeIntent<Outcome> intent(Action action, AccountSelection selection, AccountForm input) {
+        ChangeKind kind = switch (action) {
+            case ENABLE -> ChangeKind.ENABLE_AUTH;
+            case DISABLE -> ChangeKind.DISABLE_AUTH;
+            case SIGN_IN -> ChangeKind.OTHER;
+            case ADD_USER -> ChangeKind.ADD_USER;
+            case SET_PASSWORD -> ChangeKind.SET_PASSWORD;
+            case SET_ROLES -> ChangeKind.SET_ROLES;
+            case REMOVE_USER -> ChangeKind.REMOVE_USER;
+            case ADD_ROLE -> ChangeKind.ADD_ROLE;
+            case GRANT -> ChangeKind.GRANT_PERMISSION;
+            case REVOKE -> ChangeKind.REVOKE_PERMISSION;
+            case REMOVE_ROLE -> ChangeKind.REMOVE_ROLE;
+        };
+        String subject = switch (action) {
+            case ENABLE, DISABLE, SIGN_IN -> "";
+            case ADD_USER, ADD_ROLE -> input.name();
+            case SET_ROLES -> action.targetName(selection) + " " + new TreeSet<>(input.roles());
+            case SET_PASSWORD, REMOVE_USER, GRANT, REVOKE, REMOVE_ROLE -> action.targetName(selection);
+        };
+        return new ChangeIntent<>(
+                kind,
+                subject,
+                outcome -> ChangeResult.of(
+                        switch (outcome) {
+                            case Outcome.Applied applied ->
+                                applied.local().otherFailure().isPresent()
+                                        ? ChangeResult.Outcome.PARTIAL
+                                        : ChangeResult.Outcome.APPLIED;
+                            case Outcome.Failed _ ->
+                                action == Action.ENABLE ? ChangeResult.Outcome.UNKNOWN : ChangeResult.Outcome.FAILED;
+                        }));
     }
 
     private sealed interface Outcome {

@@ -8,6 +8,7 @@ import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.v3.rpc.V3Method;
@@ -17,6 +18,7 @@ import io.e3fx.launcher.health.FindingText;
 import io.e3fx.launcher.health.HealthHistory;
 import io.e3fx.launcher.health.KnownCause;
 import io.e3fx.launcher.health.MemberFacts;
+import io.e3fx.launcher.health.MemberQuotas;
 import io.e3fx.launcher.health.Observations;
 import io.e3fx.launcher.health.Verdict;
 import java.time.Instant;
@@ -28,8 +30,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableValue;
 
 /** Derives the health verdict from each poll of the members. Sends no requests. Confined to the FX thread. */
 public final class HealthViewModel {
@@ -45,6 +50,7 @@ public final class HealthViewModel {
     private final ReadOnlyObjectWrapper<List<FindingText>> banners = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Verdict> verdict = new ReadOnlyObjectWrapper<>();
     private final ReadOnlyObjectWrapper<Optional<Instant>> committedAt = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final BooleanProperty isBelowQuota = new SimpleBooleanProperty();
     private Optional<Badge> badge = Optional.empty();
     private HealthHistory history = HealthHistory.EMPTY;
 
@@ -70,6 +76,22 @@ public final class HealthViewModel {
     /** When a proposal last committed; empty if the last one failed, or if that check is periodic. */
     ReadOnlyObjectProperty<Optional<Instant>> committedAtProperty() {
         return committedAt.getReadOnlyProperty();
+    }
+
+    /** Whether the databases are known to have space, so that disarming is enough to end a NOSPACE alarm. */
+    ObservableValue<Boolean> belowQuotaProperty() {
+        return isBelowQuota;
+    }
+
+    static boolean isNoSpace(Finding finding) {
+        return finding instanceof Finding.AlarmActive alarm && alarm.kind() == Alarm.Kind.NOSPACE;
+    }
+
+    private FindingText text(Finding finding, Instant now) {
+        FindingText text = FindingText.of(finding, now, texts::get);
+        return isNoSpace(finding) && isBelowQuota.get()
+                ? new FindingText(text.cause(), finding, text.title(), texts.get("maintenance.disarmNoSpace.remedy"))
+                : text;
     }
 
     void checkAgain() {
@@ -159,6 +181,7 @@ public final class HealthViewModel {
         Instant now = polledAt;
         Map<String, MemberFacts> facts = new HashMap<>();
         cluster.members().forEach(member -> session.facts(member).ifPresent(known -> facts.put(member.id(), known)));
+        isBelowQuota.set(MemberQuotas.areAllBelow(cluster.members(), session::facts));
         Verdict observed = new Observations(
                         cluster,
                         history,
@@ -189,14 +212,14 @@ public final class HealthViewModel {
                 findings,
                 found.stream()
                         .filter(finding -> found.stream().noneMatch(other -> covers(other, finding)))
-                        .map(finding -> FindingText.of(finding, now, texts::get))
+                        .map(finding -> text(finding, now))
                         .toList());
         update(
                 banners,
                 found.stream()
                         .filter(finding -> finding.severity() == Finding.Severity.CRITICAL)
                         .filter(finding -> !(isStale && finding instanceof Finding.NoQuorum))
-                        .map(finding -> FindingText.of(finding, now, texts::get))
+                        .map(finding -> text(finding, now))
                         .toList());
     }
 

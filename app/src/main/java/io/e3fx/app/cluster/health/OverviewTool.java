@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Tooltip;
@@ -112,7 +113,7 @@ public final class OverviewTool implements Tool {
                         .flatMap(now -> membersToReconfigure(now.finding()).stream())
                         .toList()));
             }
-            return remedies(text, commands);
+            return remedies(text, commands, maintenanceTool);
         });
         OverviewView view = new OverviewView(
                 health,
@@ -127,7 +128,7 @@ public final class OverviewTool implements Tool {
 
         FindingBanners banners = new FindingBanners(finding -> {
             Node show = button(Icon.CLUSTER, "health.show", "show-health", () -> panes.open(ID));
-            return Stream.concat(remedies(finding, commands).stream(), Stream.of(show))
+            return Stream.concat(remedies(finding, commands, maintenanceTool).stream(), Stream.of(show))
                     .toList();
         });
         // While the overview is visible, show no health banners, because the overview lists the same findings.
@@ -159,7 +160,7 @@ public final class OverviewTool implements Tool {
         };
     }
 
-    private List<Node> remedies(FindingText text, CommandTable commands) {
+    private List<Node> remedies(FindingText text, CommandTable commands, Optional<MaintenanceTool> maintenance) {
         if (text.finding() instanceof Finding.DifferentClusters) {
             return List.of(button(Icon.CONNECT, "chooseCluster", "choose-cluster", () -> ClusterChoice.ask(page)));
         }
@@ -169,6 +170,10 @@ public final class OverviewTool implements Tool {
             String label = lacksAddresses ? "health.addAddresses" : "editConnection";
             return List.of(button(
                     Icon.CONNECT, label, "edit-connection", () -> page.host().editConnection(page.cluster())));
+        }
+        if (HealthViewModel.isNoSpace(text.finding()) && maintenance.isPresent()) {
+            ObservableValue<Boolean> hasSpace = health.belowQuotaProperty();
+            return List.of(Nodes.shownWhen(maintenance.get().disarmNoSpaceButton(), hasSpace), reclaim(commands));
         }
         return text.offersReclaim() ? List.of(reclaim(commands)) : List.of();
     }

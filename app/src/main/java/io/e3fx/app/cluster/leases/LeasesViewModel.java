@@ -1,6 +1,9 @@
 package io.e3fx.app.cluster.leases;
 
 import io.e3fx.app.session.ClusterLeases;
+import io.e3fx.app.session.changes.ChangeIntent;
+import io.e3fx.app.session.changes.ChangeKind;
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
@@ -58,12 +61,20 @@ final class LeasesViewModel implements AutoCloseable {
     }
 
     void grant(Duration ttl, Consumer<Long> done, Consumer<EtcdException> failed) {
-        background.change(() -> leases.grant(ttl), done, failed);
+        background.change(
+                new ChangeIntent<Long>(ChangeKind.GRANT_LEASE, "", id -> ChangeResult.created(Lease.hexId(id))),
+                () -> leases.grant(ttl),
+                done,
+                failed);
     }
 
     /** Keeps renewing a lease until {@link #release} or {@link #close()} is called. */
     void keepAlive(long id) {
         if (!isClosed && !renewals.containsKey(id)) {
+            background
+                    .gate()
+                    .log(ChangeKind.RENEW_LEASE, Lease.hexId(id))
+                    .accept(ChangeResult.of(ChangeResult.Outcome.SENT));
             renewals.put(
                     id,
                     background.request(
@@ -100,6 +111,13 @@ final class LeasesViewModel implements AutoCloseable {
         boolean wasKeptAlive = keptAlive.get().contains(shown.id());
         release(shown.id());
         background.change(
+                new ChangeIntent<Optional<Lease>>(
+                        ChangeKind.REVOKE_LEASE,
+                        Lease.hexId(shown.id()),
+                        changed -> ChangeResult.of(
+                                changed.isEmpty() ? ChangeResult.Outcome.APPLIED : ChangeResult.Outcome.UNCHANGED,
+                                changed.isEmpty() ? shown.keyCount() : 0,
+                                0)),
                 () -> leases.revoke(shown),
                 changed -> {
                     afterRevoke(shown, wasKeptAlive && changed.isPresent());

@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.maintenance;
 
+import atlantafx.base.theme.Styles;
 import io.e3fx.app.cluster.maintenance.MaintenanceViewModel.Action;
 import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.page.AppCommand;
@@ -19,6 +20,7 @@ import io.e3fx.app.ui.PathField;
 import io.e3fx.app.ui.SavePrompt;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Retries;
+import io.e3fx.client.maintenance.Maintenance.Alarm;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
@@ -33,6 +35,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -99,7 +102,8 @@ public final class MaintenanceTool {
                 context.failureMessages());
         Button restore = ui.button("restore", this::restore);
         page.scope().watch(page.availability().denied(Need.READ), restore::setDisable);
-        view = new MaintenanceView(model, this::confirm, restore, ui);
+        view = new MaintenanceView(
+                model, this::confirm, restore, result -> page.host().copy(result, ui.text("copied")), ui);
         var isReadOnly = page.availability().denied(Need.MAINTAIN);
         var denial = page.availability().denial(Need.INSPECT);
         page.scope().add(model::cancel);
@@ -130,6 +134,23 @@ public final class MaintenanceTool {
 
     public MaintenanceView view() {
         return view;
+    }
+
+    /** Creates a button that disarms only NOSPACE, because a CORRUPT alarm protects the data. */
+    public Button disarmNoSpaceButton() {
+        Button disarm = Nodes.button(
+                Icon.CHECK,
+                ui.text("disarmNoSpace"),
+                () -> {
+                    Form form =
+                            page.form(Icon.WARNING, "maintenance.disarmNoSpace").focusingCancel();
+                    confirming(form, Action.DISARM, () -> model.disarm(Set.of(Alarm.Kind.NOSPACE)))
+                            .run();
+                },
+                Styles.SMALL);
+        disarm.setId("disarm-nospace");
+        disarm.disableProperty().bind(view.enabled(Action.DISARM).map(isEnabled -> !isEnabled));
+        return disarm;
     }
 
     /** Creates the maintenance section of a member's menu. */
@@ -184,7 +205,7 @@ public final class MaintenanceTool {
             case SNAPSHOT -> snapshot(form);
             case MOVE_LEADER -> confirming(form, action, moveLeader(form, Optional.empty()));
             case DEFRAGMENT -> confirming(form.focusingCancel(), action, model::defragment);
-            case DISARM -> confirming(form.focusingCancel(), action, model::disarm);
+            case DISARM -> confirming(form.focusingCancel(), action, () -> model.disarm(Set.of(Alarm.Kind.values())));
             case CHECK -> confirming(form, action, () -> model.checkConsistency(compared));
         };
         form.paragraph(model.caveat(action));

@@ -34,10 +34,16 @@ public final class MaintenanceView extends HBox {
     private final Label state;
     private final Label finished;
     private final Button cancel;
+    private final Button copy;
     private final Button dismiss;
     private final Node footer;
 
-    MaintenanceView(MaintenanceViewModel model, Consumer<Action> confirm, Button restore, Controls ui) {
+    MaintenanceView(
+            MaintenanceViewModel model,
+            Consumer<Action> confirm,
+            Button restore,
+            Consumer<String> copyResult,
+            Controls ui) {
         this.model = model;
         this.ui = ui;
         Button snapshot = ui.button(Action.SNAPSHOT.name(), () -> confirm.accept(Action.SNAPSHOT));
@@ -59,6 +65,10 @@ public final class MaintenanceView extends HBox {
         finished = ui.label("finished", "remark");
         finished.setMinWidth(USE_PREF_SIZE);
         cancel = ui.button("end", Icon.STOP, model::cancel);
+        copy = ui.iconButton(
+                "copy",
+                Icon.COPY,
+                () -> copyResult.accept(operation.getText() + "  " + finished.getText() + "\n" + state.getText()));
         dismiss = ui.id(
                 "dismiss",
                 Nodes.iconButton(
@@ -73,7 +83,7 @@ public final class MaintenanceView extends HBox {
         bar.accessibleTextProperty().bind(state.textProperty());
         VBox report = new VBox(Nodes.row("member-title", operation, finished), state);
         footer = Nodes.shownWhen(
-                Nodes.row("pane-footer", cancel, bar, Nodes.grow(report), dismiss), state.visibleProperty());
+                Nodes.row("pane-footer", cancel, bar, Nodes.grow(report), copy, dismiss), state.visibleProperty());
     }
 
     /**
@@ -107,6 +117,7 @@ public final class MaintenanceView extends HBox {
         boolean hasSteps = progress.filter(now -> now.action().hasSteps()).isPresent();
         Nodes.show(bar, hasSteps);
         Nodes.show(cancel, hasSteps);
+        Nodes.show(copy, progress.isEmpty());
         Nodes.show(dismiss, progress.isEmpty());
         operation.setText(model.title());
         state.setText(

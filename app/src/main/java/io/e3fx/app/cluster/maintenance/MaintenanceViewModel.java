@@ -31,6 +31,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -202,6 +204,7 @@ final class MaintenanceViewModel {
     void compact(long compactRevision) {
         start(
                 Action.COMPACT,
+                Long.toString(compactRevision),
                 _ -> maintenance.compact(compactRevision),
                 () -> texts.get("maintenance.COMPACT.done", Texts.number(compactRevision)));
     }
@@ -212,6 +215,7 @@ final class MaintenanceViewModel {
         ObservedCluster members = cluster.get();
         start(
                 Action.RECLAIM,
+                Long.toString(revision),
                 monitor -> maintenance.reclaim(members, revision, done, monitor),
                 () -> done.isEmpty()
                         ? ""
@@ -227,6 +231,7 @@ final class MaintenanceViewModel {
         ObservedCluster members = cluster.get();
         start(
                 Action.DEFRAGMENT,
+                members().ready().stream().map(ObservedMember::name).collect(Collectors.joining(", ")),
                 monitor -> maintenance.defragment(members, done, monitor),
                 () -> done.stream().map(this::sizes).collect(Collectors.joining("   ")));
     }
@@ -236,6 +241,7 @@ final class MaintenanceViewModel {
         ObservedCluster members = cluster.get();
         start(
                 Action.DEFRAGMENT,
+                member.name(),
                 texts.get("maintenance.defragmentMember.title", member.name()),
                 List.of(),
                 monitor -> maintenance.defragmentMember(members, member, done, monitor),
@@ -248,6 +254,7 @@ final class MaintenanceViewModel {
         AtomicReference<String> remarks = new AtomicReference<>("");
         start(
                 Action.SNAPSHOT,
+                "",
                 monitor -> {
                     Outcome result = maintenance.snapshot(members, file, monitor);
                     if (result instanceof Outcome.Saved saved) {
@@ -265,6 +272,7 @@ final class MaintenanceViewModel {
         AtomicReference<Path> saved = new AtomicReference<>(file.path());
         start(
                 Action.SNAPSHOT,
+                "",
                 monitor -> {
                     try (TemporaryPath temporary = file.temporary()) {
                         local.save(temporary.path());
@@ -294,6 +302,7 @@ final class MaintenanceViewModel {
         ObservedCluster members = cluster.get();
         start(
                 Action.MOVE_LEADER,
+                next.name(),
                 _ -> maintenance.moveLeader(members, next),
                 () -> texts.get("maintenance.MOVE_LEADER.done", next.name()));
     }
@@ -303,6 +312,7 @@ final class MaintenanceViewModel {
         ObservedCluster members = cluster.get();
         start(
                 Action.CHECK,
+                "",
                 _ -> {
                     Outcome result = maintenance.checkConsistency(members);
                     if (result instanceof Outcome.Checked(Finding.Compared finding)) {
@@ -313,9 +323,17 @@ final class MaintenanceViewModel {
                 () -> "");
     }
 
-    void disarm() {
-        var alarms = members().alarms();
-        start(Action.DISARM, _ -> maintenance.disarm(alarms), () -> texts.get("maintenance.DISARM.done"));
+    void disarm(Set<Alarm.Kind> kinds) {
+        List<Alarm> alarms = members().alarms().stream()
+                .filter(alarm -> kinds.contains(alarm.kind()))
+                .toList();
+        String done =
+                kinds.equals(Set.of(Alarm.Kind.NOSPACE)) ? "maintenance.RECLAIM.disarmed" : "maintenance.DISARM.done";
+        start(
+                Action.DISARM,
+                alarms.stream().map(alarm -> alarm.kind().name()).distinct().collect(Collectors.joining(", ")),
+                _ -> maintenance.disarm(alarms),
+                () -> texts.get(done));
     }
 
     /** Cancels the operation after its current step. */
@@ -327,16 +345,22 @@ final class MaintenanceViewModel {
     /**
      * Starts an operation.
      *
+     * @param subject what the log names: the revision, members or alarms
      * @param done describes what was completed, even if the operation stopped early
      */
-    private void start(Action action, Operation work, Supplier<String> done) {
+    private void start(Action action, String subject, Operation work, Supplier<String> done) {
         List<ObservedMember> skipped =
                 action.hasSteps() || action == Action.CHECK ? members().skipped() : List.of();
-        start(action, texts.get("maintenance." + action + ".title"), skipped, work, done);
+        start(action, subject, texts.get("maintenance." + action + ".title"), skipped, work, done);
     }
 
     private void start(
-            Action action, String title, List<ObservedMember> skipped, Operation work, Supplier<String> done) {
+            Action action,
+            String subject,
+            String title,
+            List<ObservedMember> skipped,
+            Operation work,
+            Supplier<String> done) {
         this.title = title;
         isCancelled = false;
         reportsDisarming = false;
@@ -349,6 +373,7 @@ final class MaintenanceViewModel {
         });
         Background runner = action.isRead() ? background.withoutGate() : background;
         runner.change(
+                MaintenanceLog.intent(action, subject),
                 () -> work.run(new Steps(action, steps)),
                 result -> {
                     reportsDisarming = action == Action.DISARM || result instanceof Outcome.Disarmed;
@@ -373,7 +398,7 @@ final class MaintenanceViewModel {
                 .toList());
         return switch (result) {
             case Outcome.Done _ -> texts.join(done.get(), skipped);
-            case Outcome.Saved(Path file, String member, long revision, boolean isCurrent) ->
+            case Outcome.Saved(Path file, String member, long revision, OptionalLong keyCount, boolean isCurrent) ->
                 texts.join(
                         texts.get(
                                 isCurrent ? "maintenance.SNAPSHOT.done" : "maintenance.SNAPSHOT.unconfirmed",
@@ -381,7 +406,8 @@ final class MaintenanceViewModel {
                                 member,
                                 Texts.number(revision)),
                         done.get(),
-                        skipped);
+                        skipped,
+                        keyCount.isPresent() ? texts.get("maintenance.SNAPSHOT.keys", keyCount.getAsLong()) : "");
             case Outcome.Outdated(String member, long revision, long clusterRevision) ->
                 texts.get(
                         "maintenance.SNAPSHOT.outdated", member, Texts.number(revision), Texts.number(clusterRevision));

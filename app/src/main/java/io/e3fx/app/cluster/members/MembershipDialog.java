@@ -2,6 +2,9 @@ package io.e3fx.app.cluster.members;
 
 import io.e3fx.app.cluster.members.MembershipActions.Action;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.session.changes.ChangeIntent;
+import io.e3fx.app.session.changes.ChangeKind;
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.members.ClusterMembership;
 import io.e3fx.app.session.members.ClusterMembership.Outcome;
 import io.e3fx.app.session.members.MembershipPlan;
@@ -211,12 +214,34 @@ final class MembershipDialog extends RequestDialog {
         page.context()
                 .background()
                 .change(
+                        intent(plan.change(), typed),
                         () -> membership.apply(plan, () -> isClosed),
                         outcome -> finish(plan, typed, outcome),
                         failure -> fail(
                                 failure.is(Reason.OUTCOME_UNKNOWN) || failure.is(Reason.PERMISSION_DENIED)
                                         ? ui.text("failed." + failure.reason())
                                         : page.describe(failure)));
+    }
+
+    private static ChangeIntent<Outcome> intent(MemberChange change, String name) {
+        ChangeKind logged = switch (change) {
+            case MemberChange.Add _ -> ChangeKind.ADD_MEMBER;
+            case MemberChange.Promote _ -> ChangeKind.PROMOTE_MEMBER;
+            case MemberChange.Update _ -> ChangeKind.UPDATE_MEMBER;
+            case MemberChange.Remove _ -> ChangeKind.REMOVE_MEMBER;
+        };
+        String subject = Stream.concat(
+                        Stream.of(name, change.id()), change.peerUrls().stream().map(String::valueOf))
+                .filter(part -> !part.isEmpty())
+                .distinct()
+                .collect(Collectors.joining(" "));
+        return new ChangeIntent<>(
+                logged,
+                subject,
+                outcome -> ChangeResult.of(
+                        outcome instanceof Outcome.Applied
+                                ? ChangeResult.Outcome.APPLIED
+                                : ChangeResult.Outcome.UNCHANGED));
     }
 
     private void finish(MembershipPlan plan, String typed, Outcome outcome) {

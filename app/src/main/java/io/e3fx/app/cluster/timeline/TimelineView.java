@@ -1,6 +1,8 @@
 package io.e3fx.app.cluster.timeline;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.session.changes.ChangeKind;
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Impact;
@@ -77,6 +79,9 @@ final class TimelineView extends BorderPane {
             probe.setSelected(false);
             gate.confirm(
                     isWanted ? Impact.NO_KEY : Impact.NONE, form -> form.paragraph(ui.text("probe.tooltip")), () -> {
+                        if (isWanted) {
+                            gate.log(ChangeKind.PROBE, "").accept(ChangeResult.of(ChangeResult.Outcome.SENT));
+                        }
                         model.probingProperty().set(isWanted);
                         update();
                     });

@@ -2,6 +2,8 @@ package io.e3fx.app.keys.editor;
 
 import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.keys.editor.EditState.Input;
+import io.e3fx.app.session.changes.ChangeIntent;
+import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.v2.ConflictText;
@@ -92,6 +94,7 @@ final class DraftSaver {
         boolean isRestored = editor.edited(key).isRestored();
         attempt.consent()
                 .execute(() -> background.change(
+                        ChangeIntent.ofKey(ChangeKind.WRITE, key).from(Input.Written::outcome),
                         () -> editing.theirs() instanceof EditState.Theirs.Removed
                                 ? written(Guard.ABSENT, access.restore(key.key(), draft, base.lease()))
                                 : replace(base, draft, isRestored),

@@ -4,6 +4,9 @@ import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.editor.EditState.Input;
+import io.e3fx.app.session.changes.ChangeIntent;
+import io.e3fx.app.session.changes.ChangeKind;
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.Bytes;
@@ -31,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import javafx.util.Subscription;
 
 /**
@@ -155,7 +159,15 @@ public final class DraftTransaction {
             }
             editor.handle(draft.key(), new Input.SaveTogether());
         }
+        String names = drafts.stream().map(draft -> draft.key().toString()).collect(Collectors.joining(", "));
         background.change(
+                new ChangeIntent<Map<Key, WriteOutcome>>(
+                        ChangeKind.WRITE,
+                        names,
+                        outcomes -> outcomes.values().stream()
+                                .findAny()
+                                .map(outcome -> ChangeResult.of(outcome, puts.size()))
+                                .orElse(ChangeResult.of(ChangeResult.Outcome.UNKNOWN))),
                 () -> write(access, puts, restored),
                 outcomes -> done.accept(responded(outcomes)),
                 failure -> done.accept(responded(Map.of(puts.getFirst().key(), WriteOutcome.of(failure)))));

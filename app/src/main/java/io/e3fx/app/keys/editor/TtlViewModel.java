@@ -1,5 +1,7 @@
 package io.e3fx.app.keys.editor;
 
+import io.e3fx.app.session.changes.ChangeIntent;
+import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.kv.Write;
@@ -140,8 +142,9 @@ public final class TtlViewModel {
         }
         state.set(new State.Waiting());
         background.change(
+                ChangeIntent.ofKey(ChangeKind.TTL, access.locate(write.key())).from(Sent::outcome),
                 () -> write(write),
-                this::finish,
+                sent -> finish(sent.next()),
                 failure -> finish(new State.Failed(WriteOutcome.of(failure), Optional.empty())));
     }
 
@@ -159,10 +162,14 @@ public final class TtlViewModel {
         }
     }
 
-    private State write(Write write) {
+    private record Sent(WriteOutcome outcome, State next) {}
+
+    private Sent write(Write write) {
         WriteOutcome result = access.write(write);
-        return result instanceof WriteOutcome.Applied
-                ? new State.Idle()
-                : new State.Failed(result, ConflictText.of(access, write.guard(), result));
+        return new Sent(
+                result,
+                result instanceof WriteOutcome.Applied
+                        ? new State.Idle()
+                        : new State.Failed(result, ConflictText.of(access, write.guard(), result)));
     }
 }

@@ -3,6 +3,8 @@ package io.e3fx.app.keys.history;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.operations.RestoredLeaseTexts;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.session.changes.ChangeIntent;
+import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Nodes;
@@ -325,6 +327,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         page.context()
                 .background()
                 .write(
+                        ChangeIntent.ofKey(ChangeKind.RESTORE, key),
                         () -> isGone
                                 ? access.create(key.key(), old, ttl)
                                 : access.save(key.key(), old, new Ttl.Unchanged(Optional.empty()), newest),

@@ -1,6 +1,8 @@
 package io.e3fx.app.keys.operations;
 
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.changes.ChangeIntent;
+import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
@@ -181,7 +183,11 @@ final class DeleteDialog extends RequestDialog {
         Write removal = plan.deletes().getFirst();
         KeyAccess keys = unguarded.isSelected() ? new UnguardedDeletes(access) : access;
         int retries = acceptsChanges ? MAX_RETRIES : 0;
-        context.background().write(() -> delete(keys, removal, retries), this::showResult);
+        context.background()
+                .write(
+                        ChangeIntent.ofKey(ChangeKind.DELETE, access.locate(removal.key())),
+                        () -> delete(keys, removal, retries),
+                        this::showResult);
     }
 
     /** Each attempt is guarded, so that a lost response is resolved as for any other delete. Blocks. */

@@ -1,6 +1,8 @@
 package io.e3fx.app.keys.operations;
 
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.changes.ChangeIntent;
+import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Controls;
@@ -149,7 +151,8 @@ public final class NewNodeDialog extends RequestDialog {
         }
         action().setDisable(true);
         Write write = write(key, value.get(), newTtl.get());
-        context.background().write(() -> access.write(write), this::showResult);
+        context.background()
+                .write(ChangeIntent.ofKey(ChangeKind.WRITE, key), () -> access.write(write), this::showResult);
     }
 
     private Write write(TreePath key, Bytes newValue, Ttl newTtl) {

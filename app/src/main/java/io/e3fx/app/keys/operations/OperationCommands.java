@@ -238,6 +238,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         boolean isStarted = tasks.start(
                 label,
                 monitor -> work.apply(keys.withRetries(monitor::isCancelled)).run(monitor),
+                keys::lastRevision,
                 report -> {
                     if (label.activity() == Activity.MOVE) {
                         changes.setMoving(false);

@@ -4,6 +4,8 @@ import io.e3fx.app.keys.operations.WriteForm.Flag;
 import io.e3fx.app.keys.operations.WriteForm.Method;
 import io.e3fx.app.keys.operations.WriteForm.PrevExist;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.session.changes.ChangeIntent;
+import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Impact;
@@ -164,6 +166,8 @@ final class WriteDialog extends RequestDialog {
         page.context()
                 .background()
                 .change(
+                        ChangeIntent.ofKey(ChangeKind.of(write), access.locate(write.key()))
+                                .<Map.Entry<WriteOutcome, Optional<ConflictText>>>from(Map.Entry::getKey),
                         () -> {
                             WriteOutcome outcome = access.write(write);
                             return Map.entry(outcome, ConflictText.of(access, write.guard(), outcome));

@@ -62,6 +62,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
     private final CopyCommands copies;
     private final ChangesView changesView;
     private final TasksView tasksView;
+    private final ChangeLogViewModel log;
     private final InterruptedRuns interruptedRuns;
     private final Consumer<TreePath> openTab;
     private final BorderPane pane = new BorderPane();
@@ -90,6 +91,7 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
                 page.session().access().separator());
         changesView = new ChangesView(changes, texts, this, new ComparisonView(context.background(), context.texts()));
         interruptedRuns = new InterruptedRuns(page, changes, tasks, texts);
+        log = new ChangeLogViewModel(page);
         tasksView = new TasksView(tasks, texts);
     }
 
@@ -125,9 +127,11 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
         pane.setLeft(partNames);
         pane.setMinHeight(0);
         addPart("applied", "changes.log", changesView);
+        log.start();
+        addPart("changeLog", "changeLog.title", new ChangeLogView(page, log));
         addPart("tasks", "tasks.title", tasksView);
         addPart("drafts", "drafts.title", new BorderPane(drafts, saveAllBar(commands), null, null, null));
-        commands.offer(() -> Stream.of("tasks", "drafts")
+        commands.offer(() -> Stream.of("changeLog", "tasks", "drafts")
                 .map(id ->
                         new PaletteAction(page.text("palette.page"), page.text(id + ".title"), () -> show(id, panes)))
                 .toList());
@@ -136,7 +140,9 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
                 .onChange(
                         () -> showPending(title, editor.draftKeys().size()),
                         tasks.runningCountProperty(),
-                        editor.draftKeysProperty());
+                        editor.draftKeysProperty(),
+                        journal,
+                        log.contentProperty());
         page.scope().add(() -> {
             if (!editor.draftKeys().isEmpty()) {
                 page.host()
@@ -170,13 +176,16 @@ public final class ChangesTool implements ChangesView.Actions, Tool {
 
     /**
      * Shows the task and draft counts on the pane's button. If the pane is closed, also chooses the list to show when
-     * it opens. Running tasks take priority, then drafts, then applied changes.
+     * it opens. Running tasks take priority, then drafts, then the changes that can be undone, and then the log.
      */
     private void showPending(StringProperty title, int drafts) {
         int running = tasks.runningCountProperty().get();
         title.set(page.text("changes.pending", running, drafts));
         if (pane.getScene() == null) {
-            String idle = drafts > 0 ? "drafts" : "applied";
+            boolean hasOnlyLog = journal.getValue().entries().isEmpty()
+                    && !log.contentProperty().getValue().changes().isEmpty();
+            String past = hasOnlyLog ? "changeLog" : "applied";
+            String idle = drafts > 0 ? "drafts" : past;
             parts.show(running > 0 ? "tasks" : idle);
         }
     }

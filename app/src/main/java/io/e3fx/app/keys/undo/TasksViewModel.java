@@ -1,6 +1,9 @@
 package io.e3fx.app.keys.undo;
 
 import io.e3fx.app.keys.undo.Task.State;
+import io.e3fx.app.session.changes.ChangeIntent;
+import io.e3fx.app.session.changes.ChangeKind;
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.ui.Background;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.QuotaGuard;
@@ -12,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
@@ -55,10 +59,11 @@ public final class TasksViewModel implements AutoCloseable {
     /**
      * Starts a task.
      *
+     * @param lastRevision supplies the last revision that the job has written
      * @param whenDone receives the report on the FX thread
      * @return false if the task was not started because too many are running
      */
-    public boolean start(TaskLabel label, Job job, Consumer<? super TaskReport> whenDone) {
+    public boolean start(TaskLabel label, Job job, LongSupplier lastRevision, Consumer<? super TaskReport> whenDone) {
         if (watchers.size() >= MAX_RUNNING) {
             return false;
         }
@@ -74,7 +79,14 @@ public final class TasksViewModel implements AutoCloseable {
             forgetOldest();
             whenDone.accept(report);
         };
-        background.change(() -> job.run(watcher), finish, _ -> finish.accept(TaskReport.UNKNOWN));
+        background.change(
+                new ChangeIntent<TaskReport>(
+                        ChangeKind.of(label.activity()),
+                        label.subject(),
+                        report -> ChangeResult.of(report, lastRevision.getAsLong())),
+                () -> job.run(watcher),
+                finish,
+                _ -> finish.accept(TaskReport.UNKNOWN));
         return true;
     }
 

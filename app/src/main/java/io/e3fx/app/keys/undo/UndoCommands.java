@@ -9,6 +9,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.run.RunSummary;
 import io.e3fx.keyspace.task.Growth;
+import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
@@ -26,10 +27,12 @@ public final class UndoCommands implements UndoViewModel.Prompts {
     private final Page page;
     private final UndoViewModel changes;
     private final ChangeTexts texts;
+    private boolean isClosed;
 
     public UndoCommands(Page page, UndoViewModel changes) {
         this.page = page;
         this.changes = changes;
+        page.scope().add(() -> isClosed = true);
         texts = new ChangeTexts(
                 page.context().texts(),
                 page.context().failureMessages(),
@@ -77,7 +80,9 @@ public final class UndoCommands implements UndoViewModel.Prompts {
 
     /** Whether the cluster's state allows the undo or redo of the journal entry with the given number. */
     public boolean allows(long number, Direction direction) {
-        return denial(changes.journalProperty().get().entry(number), direction).isEmpty();
+        return !isClosed
+                && denial(changes.journalProperty().get().entry(number), direction)
+                        .isEmpty();
     }
 
     Optional<String> denial(Optional<JournalEntry> entry, Direction direction) {
@@ -115,8 +120,22 @@ public final class UndoCommands implements UndoViewModel.Prompts {
         List<String> keys = entry.firstKeys(direction).stream()
                 .map(key -> key.toString(separator))
                 .toList();
-        Impact impact = entry.keyCount(direction) > 1 ? Impact.BULK : Impact.of(entry.tally(direction));
-        page.gate().confirm(impact, what, keys, entry.keyCount(direction), proceed);
+        String question = direction == Direction.UNDO ? "review.undo" : "review.redo";
+        page.gate().confirm(impact(entry, direction), question, what, keys, entry.keyCount(direction), proceed);
+    }
+
+    /** An undo or redo asks no more than its change did. */
+    private static Impact impact(JournalEntry entry, Direction direction) {
+        KeyTally tally = entry.tally(direction);
+        if (entry.label().activity() == Activity.REQUEST && entry.keyCount(direction) > 1) {
+            // A typed put and delete only look like a move.
+            return Impact.BULK;
+        }
+        if (entry.stepCount() == 1 && tally.count(KeyTally.Effect.DELETE_TREE) == 0) {
+            // Undoing a move onto an existing key writes two keys.
+            return Impact.ONE_KEY;
+        }
+        return Impact.of(tally);
     }
 
     @Override

@@ -223,9 +223,11 @@ public final class UndoViewModel implements AutoCloseable {
     private void start(
             TaskLabel label, Function<JournaledKeys, Job> work, Consumer<TaskReport> whenDone, Prompts prompts) {
         isRunning = true;
+        JournaledKeys tracked = keys.withOwnLastRevision();
         boolean isStarted = tasks.start(
                 label,
-                monitor -> work.apply(keys.withRetries(monitor::isCancelled)).run(monitor),
+                monitor -> work.apply(tracked.withRetries(monitor::isCancelled)).run(monitor),
+                tracked::lastRevision,
                 report -> {
                     isRunning = false;
                     whenDone.accept(report);

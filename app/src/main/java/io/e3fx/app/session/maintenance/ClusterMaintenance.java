@@ -53,9 +53,11 @@ public final class ClusterMaintenance {
         /**
          * A verified snapshot is in the file.
          *
+         * @param keyCount the keys in the file; absent if there are too many to count in memory
          * @param isCurrent whether it is known to hold all writes that were acknowledged before the download
          */
-        record Saved(Path file, String member, long revision, boolean isCurrent) implements Outcome {}
+        record Saved(Path file, String member, long revision, OptionalLong keyCount, boolean isCurrent)
+                implements Outcome {}
 
         /** Nothing was saved, because the member's snapshot is older than the cluster's data. */
         record Outdated(String member, long revision, long clusterRevision) implements Outcome {}

@@ -1,5 +1,6 @@
 package io.e3fx.app.session.maintenance;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Monitor;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Outcome;
 import io.e3fx.client.EtcdException;
@@ -12,6 +13,8 @@ import io.e3fx.client.members.MaintenanceMembers;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.files.SaveTarget;
 import io.e3fx.files.TemporaryPath;
+import io.e3fx.snapshot.SnapshotFile;
+import io.e3fx.snapshot.SnapshotIndex;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
@@ -76,14 +79,30 @@ record SnapshotDownload(Maintenance maintenance, SaveTarget file, Monitor monito
             return switch (copy) {
                 case SnapshotCopy.Cancelled _ -> new Outcome.Cancelled();
                 case SnapshotCopy.Corrupt(String details) -> new Outcome.Corrupt(member.name(), details);
-                case SnapshotCopy.Verified(long revision) ->
-                    revision < required.orElse(0)
-                            ? new Outcome.Outdated(member.name(), revision, required.orElseThrow())
-                            : new Outcome.Saved(
-                                    file.moveFrom(unverified), member.name(), revision, required.isPresent());
+                case SnapshotCopy.Verified(long revision)
+                when revision < required.orElse(0) ->
+                    new Outcome.Outdated(member.name(), revision, required.orElseThrow());
+                case SnapshotCopy.Verified(long revision) -> {
+                    OptionalLong keyCount = countKeys(unverified, revision);
+                    yield new Outcome.Saved(
+                            file.moveFrom(unverified), member.name(), revision, keyCount, required.isPresent());
+                }
             };
         } catch (ClosedByInterruptException _) {
             return new Outcome.Cancelled();
+        }
+    }
+
+    /** Counts as a snapshot's tab does. A failure must not cost the user a verified backup. */
+    private static OptionalLong countKeys(Path snapshot, long revision) throws InterruptedException {
+        Runtime jvm = Runtime.getRuntime();
+        long freeBytes = jvm.maxMemory() - jvm.totalMemory() + jvm.freeMemory();
+        ByteString all = ByteString.copyFrom(new byte[] {0});
+        try (SnapshotFile opened = SnapshotFile.open(snapshot, _ -> {})) {
+            return OptionalLong.of(
+                    SnapshotIndex.of(opened, freeBytes / 2, _ -> {}).count(all, all, revision));
+        } catch (IOException _) {
+            return OptionalLong.empty();
         }
     }
 }

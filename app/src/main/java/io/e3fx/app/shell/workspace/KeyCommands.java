@@ -16,6 +16,9 @@ import io.e3fx.app.page.CopyCommands;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.WritePermissions;
+import io.e3fx.app.session.changes.ChangeIntent;
+import io.e3fx.app.session.changes.ChangeKind;
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Impact;
 import io.e3fx.client.EtcdException;
@@ -159,6 +162,13 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         page.context()
                 .background()
                 .change(
+                        new ChangeIntent<Integer>(
+                                ChangeKind.IMPORT,
+                                TreePath.ROOT.toString(),
+                                count -> ChangeResult.of(
+                                        count > 0 ? ChangeResult.Outcome.APPLIED : ChangeResult.Outcome.UNCHANGED,
+                                        count,
+                                        keys.lastRevision())),
                         () -> SampleKeys.write(keys, hasDirectories()),
                         count -> {
                             operations.done(page.text("samples.done", count), keys.entryNumber());

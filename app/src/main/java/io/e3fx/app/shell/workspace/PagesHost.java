@@ -14,6 +14,9 @@ public interface PagesHost extends PageHost {
     /** The number of tabs that show a cluster and not a snapshot. */
     ObservableValue<Integer> liveTabCountProperty();
 
+    /** Removes the buttons from the tab's toasts, because a page that they may act on has closed. */
+    void withdrawActions();
+
     /** The cut or copied keys, which all tabs share. */
     TreeClipboard clipboard();
 

@@ -117,6 +117,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         availability = new Availability(cluster, members().clusterProperty(), permissions, context, subscriptions);
         safeguard = new Safeguard(cluster, availability, context, host);
         Page page = new Page(cluster, safeguard, context, host, subscriptions, counts);
+        subscriptions.add(host::withdrawActions);
         production = new ProductionMark(page, members().clusterProperty(), settingsStore);
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
         search = new SearchTool(page, commands, operations, cluster.bookmarks());

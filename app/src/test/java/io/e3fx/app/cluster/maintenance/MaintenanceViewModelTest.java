@@ -66,8 +66,8 @@ class MaintenanceViewModelTest {
     void explainsThatRootRoleIsRequiredWhenStatusIsDenied(FxRobot robot) {
         createModel(robot);
         robot.interact(() -> {
-            MaintenanceView view =
-                    new MaintenanceView(model, _ -> {}, new Button(), new Controls(Texts.load(), "maintenance"));
+            MaintenanceView view = new MaintenanceView(
+                    model, _ -> {}, new Button(), _ -> {}, new Controls(Texts.load(), "maintenance"));
             view.update(false, Optional.empty());
             assertThat(((Labeled) view.restriction()).getText()).contains("require the root role");
             assertThat(Action.values()).noneMatch(action -> view.enabled(action).getValue());

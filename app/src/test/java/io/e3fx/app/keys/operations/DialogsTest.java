@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.LayoutCheck;
 import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.changes.ChangeLogs;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.shell.settings.Settings;
@@ -78,6 +79,7 @@ class DialogsTest {
             kit.environment(),
             new Drafts(Path.of("target", "drafts"), background),
             new JournalFolder(Path.of("target", "journal")),
+            new ChangeLogs(Path.of("target", "changes"), Runnable::run),
             new ValueChoices());
     private Stage stage;
 

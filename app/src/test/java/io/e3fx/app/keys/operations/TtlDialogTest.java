@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.changes.ChangeLogs;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
@@ -47,6 +48,7 @@ class TtlDialogTest {
                 Environment.SYSTEM,
                 new Drafts(Path.of("target", "drafts"), background),
                 new JournalFolder(Path.of("target", "journal")),
+                new ChangeLogs(Path.of("target", "changes"), Runnable::run),
                 new ValueChoices());
         stage.setScene(new Scene(new Label("behind"), 400, 300));
         stage.show();

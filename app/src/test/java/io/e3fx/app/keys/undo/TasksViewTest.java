@@ -59,7 +59,7 @@ class TasksViewTest {
         TaskReport done =
                 new TaskReport(1, 1, KeyTally.of(KeyTally.Effect.CREATE, 1), List.of(), TaskReport.End.COMPLETE);
         robot.interact(() -> {
-            model.start(new TaskLabel(TaskLabel.Activity.COPY, subject), _ -> done, _ -> {});
+            model.start(new TaskLabel(TaskLabel.Activity.COPY, subject), _ -> done, () -> 0, _ -> {});
         });
     }
 

@@ -151,7 +151,7 @@ class ClusterMaintenanceTest {
         members.revisions.put(4, 21L);
 
         assertThat(maintenance.snapshot(cluster, SaveTarget.keeping(file), cancelledAfter(9)))
-                .isEqualTo(new Outcome.Saved(file, "etcd1", 22, true));
+                .isEqualTo(new Outcome.Saved(file, "etcd1", 22, OptionalLong.of(0), true));
         assertThat(members.done).containsExactly("snapshot 4", "snapshot 1");
     }
 
@@ -164,7 +164,7 @@ class ClusterMaintenanceTest {
                 view(member(1, ObservedState.LEADERLESS, 17, false), member(2, ObservedState.LEADERLESS, 19, false));
 
         assertThat(maintenance.snapshot(leaderless, SaveTarget.keeping(file), cancelledAfter(9)))
-                .isEqualTo(new Outcome.Saved(file, "etcd2", 19, false));
+                .isEqualTo(new Outcome.Saved(file, "etcd2", 19, OptionalLong.of(0), false));
     }
 
     @Test
@@ -191,7 +191,7 @@ class ClusterMaintenanceTest {
         members.rejects = false;
         members.transfer = bytes -> bytes;
         assertThat(maintenance.snapshot(connected, target, cancelledAfter(9)))
-                .isEqualTo(new Outcome.Saved(file, "etcd3", 22, true));
+                .isEqualTo(new Outcome.Saved(file, "etcd3", 22, OptionalLong.of(0), true));
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files).containsExactly(file);
         }

@@ -10,6 +10,7 @@ import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Revisions.Changes;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -69,6 +71,8 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
     /** The entry that records all writes; empty if each write or mutation gets a separate entry. */
     private final Optional<Target> target;
 
+    private final AtomicLong lastRevision;
+
     /**
      * Creates a wrapper that records the writes made through {@code keys}.
      *
@@ -90,9 +94,15 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
         this.onUnwatchedWrite = onUnwatchedWrite;
         this.ownWrites = ownWrites;
         this.target = Optional.empty();
+        this.lastRevision = new AtomicLong();
     }
 
     private JournaledKeys(JournaledKeys base, KeyAccess keys, Optional<Target> target) {
+        this(base, keys, target, base.lastRevision);
+    }
+
+    private JournaledKeys(JournaledKeys base, KeyAccess keys, Optional<Target> target, AtomicLong lastRevision) {
+        this.lastRevision = lastRevision;
         this.keys = keys;
         this.journalHolder = base.journalHolder;
         this.limits = base.limits;
@@ -141,7 +151,32 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
 
     /** Returns a view of these keys that records all its writes as one journal entry. */
     public JournaledKeys asOneEntry(TaskLabel label) {
-        return new JournaledKeys(this, keys, Optional.of(new Target(journalHolder.nextNumber(), label)));
+        return new JournaledKeys(
+                this, keys, Optional.of(new Target(journalHolder.nextNumber(), label)), new AtomicLong());
+    }
+
+    /** Returns a view of these keys whose {@link #lastRevision} ignores the writes of other views. */
+    public JournaledKeys withOwnLastRevision() {
+        return new JournaledKeys(this, keys, target, new AtomicLong());
+    }
+
+    /** The last revision that a view from {@link #asOneEntry} or {@link #withOwnLastRevision} has written; 0 if none. */
+    public long lastRevision() {
+        return lastRevision.get();
+    }
+
+    /** The number of keys in the entry of a view from {@link #asOneEntry}; 0 if they are not known. */
+    public int changedKeyCount() {
+        return journalHolder
+                .journal()
+                .entry(entryNumber())
+                .filter(JournalEntry::isUndoable)
+                .map(JournalEntry::stepCount)
+                .orElse(0);
+    }
+
+    private void wrote(long revision) {
+        lastRevision.accumulateAndGet(revision, Math::max);
     }
 
     /**
@@ -176,7 +211,23 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
 
     @Override
     public RunContext runContext() {
-        return new RunContext(keys, keys.inBulk(), clock, ownWrites);
+        return new RunContext(keys, keys.inBulk(), clock, new RunContext.OwnRevisions() {
+            @Override
+            public void recordRevision(long revision, TaskLabel.Activity activity) {
+                wrote(revision);
+                ownWrites.recordRevision(revision, activity);
+            }
+
+            @Override
+            public void recordLease(long lease) {
+                ownWrites.recordLease(lease);
+            }
+
+            @Override
+            public boolean isRestored(Stored current, Stored expected) {
+                return ownWrites.isRestored(current, expected);
+            }
+        });
     }
 
     @Override
@@ -230,6 +281,7 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
         }
         Reply<A> reply = sendWrite(writes.getFirst().type(), writes.getFirst().key(), send);
         GatewayCall.writtenAt(reply.value()).ifPresent(revision -> {
+            wrote(revision);
             ownWrites.recordRevision(revision, TaskLabel.Activity.REQUEST);
             Changes changed =
                     keys.revisions().orElseThrow().changedBy(call.message(), revision, limits.captureBounds());
@@ -260,6 +312,7 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
     }
 
     private void recordV2(WriteEvent event) {
+        wrote(event.node().modRevision());
         ownWrites.record(event, TaskLabel.Activity.REQUEST);
         // Always report the event, because it may be a TTL refresh, which watches miss. Reporting an event twice is
         // harmless.
@@ -367,6 +420,7 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
         }
 
         private void recordOwnWrite(Write write, WriteEvent event) {
+            wrote(event.node().modRevision());
             if (revisions().isPresent()) {
                 ownWrites.recordRevision(
                         event.node().modRevision(), entry.label().activity());

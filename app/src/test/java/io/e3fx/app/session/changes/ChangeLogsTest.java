@@ -1,0 +1,147 @@
+package io.e3fx.app.session.changes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.transport.Endpoint;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ChangeLogsTest {
+
+    private static final ChangeLogId SHOP = ChangeLogId.ofSaved("商店/live");
+    private static final Instant NOW = Instant.parse("2027-01-04T09:00:00Z");
+
+    private final AtomicInteger warningCount = new AtomicInteger();
+    private Path folder;
+    private Path file;
+    private ChangeLogs logs;
+
+    @BeforeEach
+    void create(@TempDir Path home) {
+        folder = home.resolve("changes");
+        file = folder.resolve(SHOP.fileName());
+        logs = new ChangeLogs(folder, Runnable::run);
+    }
+
+    @Test
+    void readsAndWritesFormat1() throws IOException {
+        add(SHOP, "/键\t\n");
+
+        assertThat(Files.readString(file))
+                .isEqualTo("e3fx changes 1\n2027-01-04T09:00:00Z\troot\tV3\tDELETE\t/键\\u0009\\u000a\t2\t7\tAPPLIED");
+        assertThat(read(SHOP)).isEqualTo(new ChangeLogs.Content(List.of(line("/键\t\n")), Optional.empty()));
+    }
+
+    @Test
+    void keepsTheNewestLinesWithinItsBound() throws IOException {
+        for (int i = 0; i < 1100; i++) {
+            add(SHOP, i + "x".repeat(2 * LoggedChange.MAX_TEXT_LENGTH));
+            assertThat(Files.size(file)).isLessThanOrEqualTo(ChangeLogFile.MAX_BYTES);
+        }
+
+        assertThat(subjects(SHOP))
+                .hasSizeBetween(500, 1000)
+                .last()
+                .asString()
+                .startsWith("1099x")
+                .hasSize(LoggedChange.MAX_TEXT_LENGTH);
+    }
+
+    @Test
+    void skipsCorruptLinesAndContinuesAfterThem() throws IOException {
+        add(SHOP, "/a");
+        Files.write(file, new byte[] {'\r', '\n', -1, 0, '\t'}, StandardOpenOption.APPEND);
+        add(SHOP, "/b");
+
+        assertThat(subjects(SHOP)).containsExactly("/a", "/b");
+        assertThat(read(SHOP).problem()).contains(ChangeLogs.Problem.CORRUPT);
+    }
+
+    @Test
+    void holdsLinesUntilTheFileIsWritableAndWarnsOnce() throws IOException {
+        Files.writeString(folder, "not a folder");
+        add(SHOP, "/a");
+        add(SHOP, "/b");
+        assertThat(warningCount).hasValue(1);
+        assertThat(subjects(SHOP)).containsExactly("/a", "/b");
+        assertThat(read(SHOP).problem()).contains(ChangeLogs.Problem.NOT_SAVED);
+
+        Files.delete(folder);
+        add(SHOP, "/c");
+        logs = new ChangeLogs(folder, Runnable::run);
+        assertThat(subjects(SHOP)).containsExactly("/a", "/b", "/c");
+    }
+
+    @Test
+    void leavesANewerFormatAsItIs() throws IOException {
+        Files.createDirectories(folder);
+        Files.writeString(file, "e3fx changes 2\nnew");
+        add(SHOP, "/a");
+
+        assertThat(file).hasContent("e3fx changes 2\nnew");
+        assertThat(read(SHOP).problem()).contains(ChangeLogs.Problem.NEWER_FORMAT);
+    }
+
+    @Test
+    void runningChangeFollowsARenameAndADelete() {
+        ChangeLogId renamed = ChangeLogId.ofSaved("shop");
+        add(SHOP, "/a");
+        Consumer<LoggedChange> first = logs.begin(SHOP, () -> {});
+        Consumer<LoggedChange> second = logs.begin(SHOP, () -> {});
+        logs.move(SHOP, renamed);
+        first.accept(line("/b"));
+        assertThat(subjects(renamed)).containsExactly("/a", "/b");
+
+        var _ = logs.delete(renamed);
+        second.accept(line("/c"));
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void onlyLogsOfUnsavedConnectionsExpire() throws IOException {
+        ChangeLogId unsaved = ChangeLogId.of(ConnectionSettings.of(Endpoint.parseList("http://127.0.0.1:1")));
+        for (ChangeLogId id : List.of(SHOP, unsaved)) {
+            add(id, "/a");
+            Files.setLastModifiedTime(folder.resolve(id.fileName()), FileTime.from(NOW));
+        }
+        logs.sweep(NOW.plus(ChangeLogs.MAX_UNUSED));
+        assertThat(subjects(unsaved)).hasSize(1);
+
+        logs.sweep(NOW.plus(ChangeLogs.MAX_UNUSED).plusSeconds(1));
+        assertThat(subjects(unsaved)).isEmpty();
+        assertThat(subjects(SHOP)).hasSize(1);
+    }
+
+    private void add(ChangeLogId id, String subject) {
+        logs.begin(id, warningCount::incrementAndGet).accept(line(subject));
+    }
+
+    private static LoggedChange line(String subject) {
+        return new LoggedChange(
+                NOW, "root", ApiVersion.V3, ChangeKind.DELETE, subject, 2, 7, ChangeResult.Outcome.APPLIED);
+    }
+
+    private List<String> subjects(ChangeLogId id) {
+        return read(id).changes().stream().map(LoggedChange::subject).toList();
+    }
+
+    private ChangeLogs.Content read(ChangeLogId id) {
+        List<ChangeLogs.Content> found = new ArrayList<>();
+        logs.read(id, found::add);
+        return found.getFirst();
+    }
+}

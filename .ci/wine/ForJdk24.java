@@ -40,9 +40,9 @@ final class ForJdk24 {
 
     private static void adaptJar(Path jar) throws IOException {
         try (FileSystem entries = FileSystems.newFileSystem(jar)) {
-            Path ours = entries.getPath("io/e3fx");
-            if (Files.exists(ours)) {
-                adaptAll(ours);
+            if (Files.exists(entries.getPath("io/e3fx"))) {
+                // Our jars also have classes in other packages, such as the one that shadows Jetty's.
+                adaptAll(entries.getPath("/"));
             }
         }
     }

@@ -114,7 +114,7 @@ record ProductionUser(KitDriver driver, TestCluster cluster, Map<String, String>
     }
 
     private static boolean namesProduction(Stage dialog) {
-        return FxExtension.onFx(dialog::getTitle).contains("to production")
+        return FxExtension.onFx(dialog::getTitle).matches(".* this change (to|in) production .*")
                 || find(dialog, "#production-line").isPresent();
     }
 

@@ -9,7 +9,6 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.TextAction;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.ApiVersion;
 import io.e3fx.icons.Icon;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -133,7 +132,7 @@ final class ChangeLogView extends BorderPane {
 
     private String action(LoggedChange change) {
         String action = ui.text("kind." + change.kind());
-        return change.api() == ApiVersion.V2 ? ui.text("inV2", action) : action;
+        return change.isV2() ? ui.text("inV2", action) : action;
     }
 
     private String outcome(LoggedChange change) {

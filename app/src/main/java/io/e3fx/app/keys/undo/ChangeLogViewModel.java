@@ -9,7 +9,6 @@ import io.e3fx.app.session.changes.LoggedChange;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Ownership;
 import io.e3fx.app.ui.FxMailbox;
-import io.e3fx.client.Credentials;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -66,22 +65,10 @@ final class ChangeLogViewModel {
 
     private Consumer<ChangeResult> begin(ChangeKind kind, String subject) {
         ConnectionSettings access = page.session().access();
-        String user = access.credentials()
-                .map(Credentials::user)
-                .or(access::certificateUser)
-                .orElse("");
         Instant at = page.context().clock().instant();
         Consumer<LoggedChange> log =
                 logs.begin(id(), () -> mailbox.post(() -> page.host().warn(page.text("changeLog.notSaved"))));
-        return result -> log.accept(new LoggedChange(
-                at,
-                user,
-                access.api(),
-                kind,
-                result.created().orElse(subject),
-                result.keyCount(),
-                result.revision(),
-                result.outcome()));
+        return result -> log.accept(LoggedChange.of(at, access, kind, subject, result));
     }
 
     private ChangeLogId id() {

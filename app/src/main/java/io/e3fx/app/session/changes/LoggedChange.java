@@ -1,6 +1,8 @@
 package io.e3fx.app.session.changes;
 
+import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -33,6 +35,28 @@ public record LoggedChange(
     public LoggedChange {
         user = oneLine(user);
         subject = oneLine(subject);
+    }
+
+    /** Describes a change that was sent with these settings. */
+    public static LoggedChange of(
+            Instant at, ConnectionSettings access, ChangeKind kind, String subject, ChangeResult result) {
+        String user = access.credentials()
+                .map(Credentials::user)
+                .or(access::certificateUser)
+                .orElse("");
+        return new LoggedChange(
+                at,
+                user,
+                access.api(),
+                kind,
+                result.created().orElse(subject),
+                result.keyCount(),
+                result.revision(),
+                result.outcome());
+    }
+
+    public boolean isV2() {
+        return api == ApiVersion.V2;
     }
 
     private static String oneLine(String text) {

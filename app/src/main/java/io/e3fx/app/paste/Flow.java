@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Follows a script's blocks, {@code &&}, {@code ||} and exits, to tell whether its next statement runs. It evaluates no
- * condition. Confined to one thread.
+ * Follows a script's blocks, {@code &&}, {@code ||} and exits, to tell whether its next statement runs. It evaluates only
+ * conditions whose status is assumed. Confined to one thread.
  */
 final class Flow {
 
@@ -28,9 +28,20 @@ final class Flow {
      *
      * @param isRepeated whether it is, or is inside, a loop or a function
      * @param isSkipped whether it follows {@code ||} after a success
+     * @param otherwise the reach of the next {@code elif} or {@code else}
      */
     private record Block(
-            String end, Reach reach, boolean isRepeated, boolean isSkipped, Optional<ScriptFunction> function) {}
+            String end,
+            Reach reach,
+            Reach otherwise,
+            boolean isRepeated,
+            boolean isSkipped,
+            Optional<ScriptFunction> function) {
+
+        Block branch(Reach own, Reach next) {
+            return new Block(end, own, next, isRepeated, isSkipped, function);
+        }
+    }
 
     private static final Map<String, String> BLOCK_ENDS = Map.of(
             "if", "fi", "case", "esac", "for", "done", "select", "done", "while", "done", "until", "done", "{", "}",
@@ -42,8 +53,10 @@ final class Flow {
     private Reach rest = Reach.ALWAYS;
     private String operator = "";
     private boolean hasSucceeded;
+    private boolean hasFailed;
     private boolean isNegated;
     private boolean isCondition;
+    private boolean followsSuccess;
     private boolean stopsOnError;
     private boolean hasTested;
 
@@ -104,28 +117,54 @@ final class Flow {
 
     /** Follows a word at the start of a statement. Returns whether it has closed a block. */
     boolean follow(String word) {
-        isNegated |= word.equals("!");
+        isNegated ^= word.equals("!");
         if (Set.of("if", "elif", "while", "until", "then", "do").contains(word)) {
             isCondition = !word.equals("then") && !word.equals("do");
         }
         String end = BLOCK_ENDS.get(word);
         if (end != null) {
             boolean repeats = isRepeated() || declared.isPresent() || end.equals("done");
-            blocks.push(new Block(end, reach().atMost(Reach.MAYBE), repeats, isSkipped(), declared.or(this::function)));
+            Reach reach = reach().atMost(Reach.MAYBE);
+            followsSuccess = word.equals("if") && isAtTop() && hasSucceeded;
+            blocks.push(new Block(end, reach, reach, repeats, isSkipped(), declared.or(this::function)));
             declared = Optional.empty();
             operator = "";
         } else if (!blocks.isEmpty() && word.equals(blocks.getFirst().end())) {
             hasSucceeded = blocks.pop().isSkipped();
+            hasFailed = false;
             operator = "";
             return true;
+        } else if (!blocks.isEmpty() && blocks.getFirst().end().equals("fi")) {
+            blocks.push(branch(blocks.pop(), word));
         }
         return false;
+    }
+
+    private Block branch(Block block, String word) {
+        return switch (word) {
+            case "then" ->
+                block.branch(hasFailed ? Reach.NEVER : block.reach(), hasSucceeded ? Reach.NEVER : block.reach());
+            case "elif", "else" -> block.branch(block.otherwise(), block.otherwise());
+            default -> block;
+        };
+    }
+
+    /** Whether the next statement starts the condition of an {@code if}, and {@code $?} is 0. */
+    boolean followsSuccess() {
+        return followsSuccess;
+    }
+
+    /** Inverts the status of the next statement, as {@code !} does. */
+    void negate() {
+        isNegated = !isNegated;
     }
 
     /** Records the status of a statement that has words. */
     void ran(boolean succeeds) {
         boolean isCertain = succeeds && !isNegated && !isAfterPipe();
         hasSucceeded = isSkipped() || (isCertain && (hasSucceeded || !operator.equals("&&")));
+        hasFailed = succeeds && isNegated && operator.isEmpty();
+        followsSuccess = false;
         isNegated = false;
         operator = "";
     }

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Reads what a script writes. A put {@linkplain Write.Stores stores} its value only if it certainly runs as written;
- * any other has a reason, and the keys that it may change. A plain put is assumed to succeed. After {@code set -e},
- * so is any command that is not a test. Confined to one thread.
+ * any other has a reason, and the keys that it may change. A plain put is assumed to succeed, and so are the
+ * {@link Preconditions}. After {@code set -e}, so is any command that is not a test. Confined to one thread.
  */
 final class ScriptReader {
 
@@ -124,6 +124,13 @@ final class ScriptReader {
             succeeds = words.stream().allMatch(Word::isKnown);
         } else if (HARMLESS.contains(program) && !isOwn && !isPiped(statement) && !statement.writesFile()) {
             succeeds = true;
+        } else if (!isOwn && Preconditions.holds(command)) {
+            succeeds = true;
+        } else if (!isOwn && flow.followsSuccess() && Preconditions.comparesStatus(command)) {
+            succeeds = true;
+            if (!Preconditions.expectsSuccess(command)) {
+                flow.negate();
+            }
         } else if (isOwn || !changeShell(command, statement)) {
             succeeds = execute(statement, command, isOwn, found);
         }
@@ -212,7 +219,7 @@ final class ScriptReader {
         return true;
     }
 
-    /** Adds the writes of a program, also behind its wrappers. Returns whether it is a plain put. */
+    /** Adds the writes of a program, also behind its wrappers. Returns whether it is assumed to succeed. */
     private boolean execute(Statement statement, List<Word> command, boolean isOwn, List<Write> found)
             throws UnsupportedSyntaxException {
         List<Word> words = statement.words();
@@ -249,6 +256,8 @@ final class ScriptReader {
             } else if (write.isPresent()) {
                 found.add(write.get());
                 succeeds = write.get().outcome() instanceof Write.Stores;
+            } else {
+                succeeds = Preconditions.holds(command);
             }
         }
         for (CommandFinder.Nested script : inner.scripts()) {

@@ -36,6 +36,7 @@ class PastedPutsBashTest {
             case $1$# in
             put2) value=$(cat; echo .); set -- put "$2" "${value%%.}"; [ -n "$3" ] || exit $status;;
             put3 | del2 | del3) ;;
+            endpoint2) exit 0;;
             *) exit $status;;
             esac
             [ -n "$2" ] || exit $status

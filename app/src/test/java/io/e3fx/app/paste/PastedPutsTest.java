@@ -120,6 +120,12 @@ class PastedPutsTest {
                 "etcdctl put k 'a > b' && echo done",
                 "etcdctl put k 'a > b' || { echo failed >&2; exit 1; }",
                 "etcdctl put k 'a > b' || die failed",
+                "etcdctl put k 'a > b'\nif [ $? -ne 0 ]; then exit 1; fi",
+                "etcdctl put k 'a > b'\nif [ $? -eq 0 ]; then echo ok; else exit 1; fi",
+                "command -v etcdctl >/dev/null || { echo missing; exit 1; }\netcdctl put k 'a > b'",
+                "if ! which etcdctl &>/dev/null; then\n  exit 1\nfi\netcdctl put k 'a > b'",
+                "etcdctl --endpoints=localhost:2379 endpoint health || die down\netcdctl put k 'a > b'",
+                "cd \"$(dirname \"$0\")\" || exit 1\netcdctl put k 'a > b'",
                 "    etcdctl put k 'a > b'",
                 "V=${V:-\"a > b\"}\netcdctl put ${K:-k} \"$V\"",
                 "K=k\netcdctl put ${K:-other} 'a > b'",
@@ -142,6 +148,10 @@ class PastedPutsTest {
                 "function etcdctl {\n  echo \"$@\"\n}\netcdctl put k v",
                 "exit 0\netcdctl put a 2",
                 "[ -f seeded ] && exit\netcdctl put k v",
+                "command -v consul || exit\netcdctl put k v",
+                "if etcdctl endpoint health; then exit; fi\netcdctl put k v",
+                "if ! etcdctl endpoint health || [ -f seeded ]; then exit; fi\netcdctl put k v",
+                "grep -q x seeded\nif [ $? -ne 0 ]; then exit; fi\netcdctl put k v",
                 "set -e\ngrep -q new state\netcdctl put k v",
                 ". ./env.sh\netcdctl put k ${V:-v}"
             })

@@ -87,6 +87,12 @@ final class RandomScript {
         "if @TEST@; then\n@BODY@\nfi",
         "if @TEST@\nthen\n@BODY@\nelse\n@BODY@\nfi",
         "if @TEST@; then @PUT@; fi",
+        "if @CHECK@; then\n@BODY@\nelif @CHECK@; then\n@BODY@\nelse\n@BODY@\nfi",
+        "if @CHECK@; then exit 1; fi",
+        "if @CHECK@ || @CHECK@; then exit 1; fi",
+        "if @CHECK@ && @CHECK@; then :; else exit 1; fi",
+        "@CHECK@\nif @CHECK@; then @PUT@; exit 1; fi",
+        "@CHECK@ || exit 1",
         "for i in 1 2; do\n@BODY@\ndone",
         "for A in /d /e; do @PUT@; done",
         "for i in 1 2; do\n@PUT@\nA=@DIR@\ndone",
@@ -149,6 +155,16 @@ final class RandomScript {
     };
 
     private static final String[] TESTS = {"true", "false", "[ \"$A\" = /d ]", "[[ -n $B && -z $C ]]"};
+    private static final String[] CHECKS = {
+        "@TEST@",
+        "! @TEST@",
+        "command -v etcdctl",
+        "! command -v etcdctl",
+        "etcdctl endpoint health",
+        "! etcdctl endpoint health",
+        "[ $? -eq 0 ]",
+        "[ $? -ne 0 ]"
+    };
     private static final String[] DIRECTORIES = {"/d", "/e", "/a"};
 
     private final Random random;
@@ -186,6 +202,7 @@ final class RandomScript {
                             case "@TAG@" -> "t" + ++tagCount + "t";
                             case "@DIR@" -> pick(DIRECTORIES);
                             case "@TEST@" -> pick(TESTS);
+                            case "@CHECK@" -> fill(pick(CHECKS));
                             default -> nested(() -> ":\n" + lines(random.nextInt(1, 3)));
                         }));
     }

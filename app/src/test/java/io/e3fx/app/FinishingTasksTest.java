@@ -66,6 +66,23 @@ class FinishingTasksTest extends EditorWindow {
     }
 
     @Test
+    void timeTravelFromADirectorysHistoryRestoresTheWholeDirectory() {
+        put("/app/changed", "old");
+        put("/app/changed", "new");
+        put("/app/added", "new");
+        connect();
+        driver.reveal("/app");
+
+        driver.choose(AppCommand.HISTORY);
+        driver.expect("the changes", () -> driver.isUsable("#directoryHistory-browse"));
+        driver.press(KeyCode.DOWN);
+        driver.click("#directoryHistory-browse");
+        driver.click("#revision-restore");
+
+        driver.expect("both changes", () -> driver.showsPartly("1 changed, 1 only here"));
+    }
+
+    @Test
     void promotesAKeyWithAnotherHost() {
         TestCluster production = cluster;
         connect();
@@ -100,6 +117,10 @@ class FinishingTasksTest extends EditorWindow {
         replaceInPreview("same", "other");
         driver.expect("the warning", () -> driver.showsPartly("expiry would change"));
         assertThat(driver.isUsable("#transfer-place")).isFalse();
+        Node keys = driver.usable("#plan-items").orElseThrow();
+        assertThat(FxExtension.onFx(() -> keys.minHeight(-1)))
+                .as("the list's height on a short screen")
+                .isGreaterThan(56);
         driver.click("#plan-OVERWRITE");
         assertThat(driver.shows("Update 1 key")).isFalse();
         driver.click("#plan-leased");

@@ -73,7 +73,7 @@ final class DirectoryHistoryDialog extends PastDialog<PastKeys.Changes> {
         Button browse = ui.button("browse", Icon.HISTORY, () -> {
             Event change = selected().orElseThrow();
             close();
-            travel.accept(key(change), change.revision() - 1);
+            travel.accept(directory, change.revision() - 1);
         });
         browse.disableProperty()
                 .bind(changes.getSelectionModel().selectedItemProperty().isNull());

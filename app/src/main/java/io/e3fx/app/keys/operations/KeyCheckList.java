@@ -45,6 +45,7 @@ final class KeyCheckList extends ListView<Integer> {
         setAccessibleText(texts.get(feature + ".items"));
         setFixedCellSize(ROW_HEIGHT);
         setPrefHeight(Math.clamp(lines.size() * ROW_HEIGHT + 6, 62, 190));
+        setMinHeight(Math.min(getPrefHeight(), 3 * ROW_HEIGHT + 6));
         setCellFactory(_ -> new LineCell());
         Nodes.onKey(this, KeyCode.SPACE, () -> toggle(getFocusModel().getFocusedIndex()));
     }

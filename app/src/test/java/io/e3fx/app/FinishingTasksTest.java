@@ -121,6 +121,9 @@ class FinishingTasksTest extends EditorWindow {
         assertThat(FxExtension.onFx(() -> keys.minHeight(-1)))
                 .as("the list's height on a short screen")
                 .isGreaterThan(56);
+        assertThat(top("#plan-OVERWRITE"))
+                .as("the choice that decides whether the edit is written")
+                .isLessThan(top("#preview-value"));
         driver.click("#plan-OVERWRITE");
         assertThat(driver.shows("Update 1 key")).isFalse();
         driver.click("#plan-leased");
@@ -220,6 +223,11 @@ class FinishingTasksTest extends EditorWindow {
 
         driver.expect("the draft", () -> driver.showsToast("Created 1 draft"));
         assertThat(cluster.http("GET", "/v2/keys/a", "")).contains("\"old\"");
+    }
+
+    private double top(String query) {
+        Node node = driver.usable(query).orElseThrow();
+        return FxExtension.onFx(() -> node.localToScene(0, 0).getY());
     }
 
     /** The table behind the dialog has the same keys. */

@@ -79,7 +79,7 @@ final class PlanPane extends VBox implements AutoCloseable {
         PagedList<KeyCheckList.Line> lines = new PagedList<>(context.background(), rows.size(), i -> line(rows, i));
         KeyCheckList list = new KeyCheckList("plan", lines, cleared, texts);
         value = new PreviewValue(edits, context);
-        getChildren().addAll(summary, list, value, conflicts, warnings);
+        getChildren().addAll(summary, list, conflicts, value, warnings);
         for (OnExisting choice : OnExisting.values()) {
             RadioButton button = new RadioButton(texts.get("plan." + choice));
             button.setId("plan-" + choice);

@@ -45,6 +45,9 @@ public final class PastedPuts {
     /** For each target, the names in it that are not this tab's. */
     private final Map<Write.Target, List<String>> places = new HashMap<>();
 
+    /** For each other address, how the script first writes it. */
+    private final Map<String, String> spellings = new HashMap<>();
+
     /** The keys that the script writes without naming another place. */
     private final Set<String> ownKeys = new HashSet<>();
 
@@ -133,9 +136,14 @@ public final class PastedPuts {
                     .map(Word::text)
                     .filter(address ->
                             addresses.lacksAny(address, !target.hops().isEmpty()))
+                    .map(this::firstSpelling)
                     .ifPresent(names::add);
             return names;
         });
+    }
+
+    private String firstSpelling(String address) {
+        return spellings.computeIfAbsent(TabAddresses.normalize(address), _ -> address);
     }
 
     private String name(String key) {

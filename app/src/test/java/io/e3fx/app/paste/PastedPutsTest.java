@@ -186,6 +186,8 @@ class PastedPutsTest {
         assertThat(keys(read("etcdctl --endpoints 127.0.0.1:2379 put a 1" + other)))
                 .containsExactly("a=1");
         assertThat(keys(read("ssh n1 etcdctl put c 1" + other))).isEmpty();
+        assertThat(keys(read("etcdctl --endpoints http://prod:2379 put c 1" + other)))
+                .containsExactlyInAnyOrder("a=2", "b=2", "c=1");
     }
 
     @ParameterizedTest

@@ -83,6 +83,26 @@ class FinishingTasksTest extends EditorWindow {
     }
 
     @Test
+    void restoreOfADirectoryThatWasAddedLaterLeavesItsParentAlone() {
+        put("/app/kept", "old");
+        put("/app/test/added", "new");
+        put("/app/kept", "new");
+        connect();
+        driver.reveal("/app/test");
+
+        driver.choose(AppCommand.HISTORY);
+        driver.expect("the change", () -> driver.isUsable("#directoryHistory-browse"));
+        driver.click("#directoryHistory-browse");
+        driver.expect("the past", () -> driver.shows("This directory was added later"));
+        driver.click("#revision-restore");
+        driver.expect("the added key", () -> driver.showsPartly("1 only here"));
+        driver.click("#differences-all");
+        driver.click("#dialog-action");
+
+        assertThat(values(cluster)).isEqualTo(Map.of("/app/kept", "new"));
+    }
+
+    @Test
     void promotesAKeyWithAnotherHost() {
         TestCluster production = cluster;
         connect();

@@ -28,6 +28,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
+import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -101,12 +102,18 @@ public final class ImportExportTool implements Tool {
         });
         if (page.cluster().session().past().isPresent()
                 && !page.cluster().session().isSnapshot()) {
-            commands.on(
-                    AppCommand.RESTORE_KEYS,
-                    () -> showRestore(
-                            page.cluster(),
-                            KeyScope.of(page.cluster().selection()).paths()));
+            commands.on(AppCommand.RESTORE_KEYS, () -> showRestore(page.cluster(), pathsToRestore()));
         }
+    }
+
+    /** Includes the selected rows that were added after the shown revision, which other commands cannot act on. */
+    private List<TreePath> pathsToRestore() {
+        ShownCluster cluster = page.cluster();
+        List<TreePath> rows =
+                List.copyOf(cluster.keys().selectionProperty().get().keys());
+        return rows.size() > cluster.keys().selectedKeys().size()
+                ? Transfer.outermost(rows)
+                : KeyScope.of(cluster.selection()).paths();
     }
 
     /**

@@ -21,6 +21,8 @@ import io.e3fx.files.SaveTarget;
 import io.e3fx.files.TemporaryPath;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.SaveFileSize;
+import io.e3fx.launcher.cluster.spec.SavedCluster;
 import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.FindingText;
 import io.e3fx.text.Sizes;
@@ -29,7 +31,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -269,7 +270,7 @@ final class MaintenanceViewModel {
 
     /** Writes the file of {@code e3fx save}. */
     void saveBothKeyspaces(KnownCluster local, SaveTarget file, Consumer<Path> onSaved) {
-        AtomicReference<Path> saved = new AtomicReference<>(file.path());
+        AtomicReference<String> report = new AtomicReference<>("");
         start(
                 Action.SNAPSHOT,
                 "",
@@ -279,8 +280,12 @@ final class MaintenanceViewModel {
                         if (monitor.isCancelled()) {
                             return new Outcome.Cancelled();
                         }
+                        SaveFileSize size = new SavedCluster(temporary.path()).saveFileSize();
                         Path written = file.moveFrom(temporary.path());
-                        saved.set(written);
+                        report.set(texts.join(
+                                texts.get("maintenance.withV2.done", written),
+                                SavePrompt.renamed(file, written, texts),
+                                texts.get("maintenance.withV2.keys", size.v2Keys(), size.v3Keys())));
                         onSaved.accept(written);
                         return new Outcome.Done();
                     } catch (ClusterException e) {
@@ -291,11 +296,7 @@ final class MaintenanceViewModel {
                         return new Outcome.NotWritten(ClusterException.reason(e));
                     }
                 },
-                () -> {
-                    Path path = Objects.requireNonNull(saved.get());
-                    return texts.join(
-                            texts.get("maintenance.withV2.done", path), SavePrompt.renamed(file, path, texts));
-                });
+                report::get);
     }
 
     void moveLeader(ObservedMember next) {

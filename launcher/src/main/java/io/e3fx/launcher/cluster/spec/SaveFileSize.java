@@ -5,18 +5,20 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * The memory that the keys of a file from {@code e3fx save} take in a member. The file states both numbers, among fields
- * that are only skipped here. A released format never changes, and {@code SaveFileSizeTest} compares this reader with the
- * members' writer.
+ * The number of keys in a file from {@code e3fx save}, and the memory that they take in a member. All other fields are only
+ * skipped here. A released format never changes, and {@code SaveFileSizeTest} compares this reader with the members' writer.
+ *
+ * @param v2Keys includes hidden keys, but no directories
+ * @param v3Keys the keys at the file's revision
  */
-record SaveFileSize(long v2Bytes, long v3Bytes) {
+public record SaveFileSize(long v2Bytes, long v3Bytes, long v2Keys, long v3Keys) {
 
     private static final int DIRECTORY_TAG = 1;
 
     /** Reads the content that follows the magic string, in constant memory. */
     static SaveFileSize read(InputStream content) throws IOException {
         Fields in = new Fields(new DataInputStream(content));
-        boolean hasV3 = in.tag() > 1;
+        int format = in.tag();
         in.skipNumbers(2);
         skipCluster(in);
         skipV2Auth(in);
@@ -26,9 +28,14 @@ record SaveFileSize(long v2Bytes, long v3Bytes) {
         });
         in.skipNumbers(1);
         long v2Bytes = in.number();
-        skipV2Tree(in);
+        long v2Keys = countV2Keys(in);
         skipV2History(in);
-        return new SaveFileSize(v2Bytes, hasV3 ? in.number() : 0);
+        if (format == 1) {
+            return new SaveFileSize(v2Bytes, 0, v2Keys, 0);
+        }
+        long v3Bytes = in.number();
+        skipV3Header(in, format);
+        return new SaveFileSize(v2Bytes, v3Bytes, v2Keys, countV3Keys(in));
     }
 
     /** The v3 quota that holds both keyspaces. It is three quarters of their common capacity. */
@@ -70,25 +77,59 @@ record SaveFileSize(long v2Bytes, long v3Bytes) {
         in.skipList(in::skipBytes);
     }
 
-    private static void skipV2Tree(Fields in) throws IOException {
-        long left = skipV2Node(in);
-        while (left > 0) {
+    private static long countV2Keys(Fields in) throws IOException {
+        long keys = 0;
+        long nodesLeft = 1;
+        while (true) {
+            if (in.tag() == DIRECTORY_TAG) {
+                nodesLeft += in.number();
+            } else {
+                in.skipBytes();
+                keys++;
+            }
+            in.skipNumbers(2);
+            in.skipOptional(() -> in.skipNumbers(2));
+            nodesLeft--;
+            if (nodesLeft == 0) {
+                return keys;
+            }
+            // The next node's name. Only the root has none.
             in.skipBytes();
-            left += skipV2Node(in) - 1;
         }
     }
 
-    /** Returns the number of the node's children. */
-    private static long skipV2Node(Fields in) throws IOException {
-        long children = 0;
-        if (in.tag() == DIRECTORY_TAG) {
-            children = in.number();
-        } else {
+    /** Skips the alarms, quotas, leases and revisions. */
+    private static void skipV3Header(Fields in, int format) throws IOException {
+        in.skipList(() -> {
+            in.skipNumbers(1);
             in.skipBytes();
-        }
+        });
+        in.skipList(() -> in.skipNumbers(2));
         in.skipNumbers(2);
-        in.skipOptional(() -> in.skipNumbers(2));
-        return children;
+        in.skipList(() -> in.skipNumbers(format == 2 ? 3 : 4));
+        in.skipNumbers(3);
+    }
+
+    /** The versions are sorted by key and revision. A key exists unless its last version is a deletion. */
+    private static long countV3Keys(Fields in) throws IOException {
+        long keys = 0;
+        boolean exists = false;
+        for (long left = in.number(); left > 0; left--) {
+            boolean isSameKey = in.tag() != 0;
+            if (!isSameKey) {
+                in.skipBytes();
+            } else if (exists) {
+                keys--;
+            }
+            in.skipNumbers(1);
+            exists = in.number() != 0;
+            if (exists) {
+                in.skipNumbers(2);
+                in.skipBytes();
+                keys++;
+            }
+        }
+        return keys;
     }
 
     private static void skipV2History(Fields in) throws IOException {

@@ -72,7 +72,8 @@ public record SavedCluster(Path file) {
         return bytes[0];
     }
 
-    private SaveFileSize saveFileSize() throws ClusterException {
+    /** Reads a file from {@code e3fx save}. */
+    public SaveFileSize saveFileSize() throws ClusterException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file), CHUNK_BYTES)) {
             in.skipNBytes(MAGIC.length);
             return SaveFileSize.read(in);

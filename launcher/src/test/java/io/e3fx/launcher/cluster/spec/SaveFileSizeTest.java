@@ -14,11 +14,13 @@ import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyPath;
 import io.e3fx.node.v2.TextList;
+import io.e3fx.node.v2.TreeNode;
 import io.e3fx.node.v2.V2AuthChange;
 import io.e3fx.node.v2.V2PasswordHash;
 import io.e3fx.node.v2.V2Permissions;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.Caller;
+import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.V3Request;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,8 +58,13 @@ class SaveFileSizeTest {
             state = state.apply(command).next();
         }
         if (format != DataFormat.ONE) {
-            V3Request.Put put = new V3Request.Put(ByteString.of("k"), ByteString.of("v"), 0, Set.of());
-            state = state.apply(new Command.V3Operation<>(put, new Caller.Anonymous(), NOW))
+            for (String key : List.of("deleted", "rewritten", "rewritten", "single")) {
+                V3Request.Put put = new V3Request.Put(ByteString.of(key), ByteString.of("v"), 0, Set.of());
+                state = state.apply(new Command.V3Operation<>(put, new Caller.Anonymous(), NOW))
+                        .next();
+            }
+            V3Request.DeleteRange delete = new V3Request.DeleteRange(KeyRange.of(ByteString.of("deleted")), Set.of());
+            state = state.apply(new Command.V3Operation<>(delete, new Caller.Anonymous(), NOW))
                     .next();
         }
         assertThat(state.v2().auth().users()).hasSize(1);
@@ -76,6 +83,14 @@ class SaveFileSizeTest {
         return new Command.V2Write(new KeyCommand.Set(KeyPath.of(key), content, expiry), NOW);
     }
 
+    private static long countKeys(TreeNode node) {
+        return node instanceof TreeNode.Directory directory
+                ? directory.children().values().stream()
+                        .mapToLong(SaveFileSizeTest::countKeys)
+                        .sum()
+                : 1;
+    }
+
     private static void assertAgreesWithMember(Path file) throws IOException {
         try (InputStream ours = Files.newInputStream(file);
                 InputStream members = Files.newInputStream(file)) {
@@ -83,7 +98,10 @@ class SaveFileSizeTest {
             ours.skipNBytes("e3fx-snap".length());
             assertThat(SaveFileSize.read(ours))
                     .isEqualTo(new SaveFileSize(
-                            state.v2().store().bytes(), state.v3().bytes()));
+                            state.v2().store().bytes(),
+                            state.v3().bytes(),
+                            countKeys(state.v2().store().root()),
+                            state.v3().keyspace().range(KeyRange.ALL).size()));
         }
     }
 }

@@ -222,7 +222,7 @@ class NextMorningTasksTest extends EditorWindow {
                         () -> Clipboard.getSystemClipboard().getString())
                 .lines()
                 .toList();
-        assertThat(ticket.getFirst()).startsWith("Changes in shop");
+        assertThat(ticket.getFirst()).isEqualTo("Changes in shop");
         assertThat(ticket.stream().skip(1).map(line -> line.replaceFirst("^[-\\d]{10} [:\\d]{8} \\S+  ", "")))
                 .containsExactly(
                         "root  Write key  /limit  Applied  revision " + saved,
@@ -241,6 +241,23 @@ class NextMorningTasksTest extends EditorWindow {
         assertThat(log).doesNotExist();
         driver.click("#toast-action");
         assertThat(log).content().contains("/typed");
+    }
+
+    @Test
+    void ticketTellsAV2IndexFromARevision() {
+        put("/other", "v3");
+        cluster.http("PUT", "/v2/keys/limit", "value=10");
+        connect("shop", cluster, () -> {});
+        driver.switchTo(ApiVersion.V2);
+        goToLimit();
+        appendAndSave("0");
+        driver.switchTo(ApiVersion.V3);
+
+        driver.click("My changes");
+        driver.click("#changeLog-copy");
+
+        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .matches("Changes in shop\n.*  Write key \\(v2\\)  /limit  Applied  index \\d+\n");
     }
 
     private void run(String command) {

@@ -60,6 +60,9 @@ public interface PageHost extends WindowHost {
     /** The title of the cluster's tab. */
     String title(ShownCluster cluster);
 
+    /** The {@link #title} without an API version, for what concerns both keyspaces. */
+    String tabName(ShownCluster cluster);
+
     /** Decides which stored drafts and tasks belong to the cluster's tab, given the connections that exist now. */
     Ownership ownership(ShownCluster cluster);
 }

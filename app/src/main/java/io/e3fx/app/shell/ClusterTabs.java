@@ -193,6 +193,15 @@ final class ClusterTabs implements AutoCloseable {
         return title(pane.getTabs(), cluster);
     }
 
+    /** The title without the API version. */
+    String name(ShownCluster cluster) {
+        return pane.getTabs().stream()
+                .filter(tab -> page(tab, cluster).isPresent())
+                .findFirst()
+                .map(Tab::getText)
+                .orElse("");
+    }
+
     private static String title(List<Tab> tabs, ShownCluster cluster) {
         for (Tab tab : tabs) {
             if (page(tab, cluster).isPresent()) {

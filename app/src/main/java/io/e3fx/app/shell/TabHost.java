@@ -196,6 +196,11 @@ final class TabHost extends WindowMessages implements PagesHost {
     }
 
     @Override
+    public String tabName(ShownCluster cluster) {
+        return tabs.name(cluster);
+    }
+
+    @Override
     public Ownership ownership(ShownCluster cluster) {
         String name = tabs.tabOf(cluster)
                 .flatMap(ClusterTabs::remote)

@@ -280,6 +280,11 @@ class WorkspaceTest {
         }
 
         @Override
+        public String tabName(ShownCluster cluster) {
+            return "";
+        }
+
+        @Override
         public String title(ShownCluster cluster) {
             return "";
         }

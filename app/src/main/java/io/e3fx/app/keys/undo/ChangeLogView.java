@@ -109,7 +109,7 @@ final class ChangeLogView extends BorderPane {
                 .sorted(Comparator.comparing(LoggedChange::at))
                 .map(change -> line(change) + "\n")
                 .collect(Collectors.joining());
-        String heading = ui.text("heading", page.host().title(page.cluster()));
+        String heading = ui.text("heading", page.host().tabName(page.cluster()));
         page.host().copy(heading + "\n" + lines, ui.text("copied", changes.size()));
     }
 
@@ -121,7 +121,9 @@ final class ChangeLogView extends BorderPane {
                         change.subject(),
                         change.keyCount() > 1 ? ui.text("keys", change.keyCount()) : "",
                         outcome(change),
-                        change.revision() == 0 ? "" : ui.text("revision", Long.toString(change.revision())))
+                        change.revision() == 0
+                                ? ""
+                                : ui.text(change.isV2() ? "index" : "revision", Long.toString(change.revision())))
                 .filter(field -> !field.isEmpty())
                 .collect(Collectors.joining("  "));
     }

@@ -122,9 +122,9 @@ class HomeClustersTest extends KitWindow {
         assertThat(enabledItems("#menu-local-demo")).contains("Use in a terminal\u2026");
         driver.click("#menu-local-demo");
         driver.click("#terminal-local-demo");
-        driver.expect("only etcdctl", () -> driver.showsPartly("put hello world") && driver.count(".command") == 2);
+        driver.expect("only etcdctl", () -> driver.showsPartly("put hello world") && driver.count(".command") == 3);
         driver.click("curl for v2");
-        driver.expect("only curl", () -> driver.showsPartly("/v2/keys/hello") && driver.count(".command") == 2);
+        driver.expect("only curl", () -> driver.showsPartly("/v2/keys/hello") && driver.count(".command") == 3);
         driver.press(KeyCode.ESCAPE);
 
         for (Process member : members) {

@@ -163,7 +163,7 @@ public record AppCommand(
             new AppCommand("production", Icon.WARNING, Place.PAGE, Needs.of(LIVE)).asToggle();
     public static final AppCommand ALLOW_CHANGES =
             new AppCommand("allowChanges", Icon.EDIT, Place.CLUSTER, Needs.of(LIVE));
-    public static final AppCommand PROTECT_KEYS = new AppCommand("protectKeys", Place.CLUSTER, Needs.NO_DIALOG);
+    public static final AppCommand PROTECT_KEYS = new AppCommand("protectKeys", Place.PAGE, Needs.NO_DIALOG);
     public static final AppCommand RESET_LOCAL =
             new AppCommand("resetLocal", Icon.DELETE, Place.WINDOW, Needs.NO_DIALOG);
     public static final AppCommand LOCAL_SETTINGS = new AppCommand("localSettings", Place.WINDOW, Needs.NO_DIALOG);

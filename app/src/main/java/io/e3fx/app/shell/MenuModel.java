@@ -236,7 +236,7 @@ final class MenuModel {
                         menu("addresses", items(AppCommand.COPY_ENDPOINTS, AppCommand.TERMINAL))),
                 Stream.concat(items(Place.CLUSTER).stream(), Stream.of(menu("faults", items(Place.FAULTS))))
                         .toList(),
-                items(AppCommand.RECONNECT, AppCommand.ALLOW_CHANGES, AppCommand.PROTECT_KEYS, AppCommand.PRODUCTION));
+                items(AppCommand.RECONNECT, AppCommand.ALLOW_CHANGES, AppCommand.PRODUCTION));
     }
 
     private Menu keyMenu() {
@@ -270,7 +270,7 @@ final class MenuModel {
                         item(AppCommand.TTL),
                         history),
                 items(Place.MARK),
-                items(AppCommand.DELETE));
+                items(AppCommand.PROTECT_KEYS, AppCommand.DELETE));
     }
 
     /** A menu with separators between the groups. */

@@ -19,6 +19,7 @@ import com.tngtech.archunit.lang.syntax.elements.GivenClassesConjunction;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.connect.ClusterClients;
@@ -31,6 +32,7 @@ import io.e3fx.testkit.SocketRules;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javafx.application.Platform;
+import javafx.scene.input.Clipboard;
 
 /** Checks the app's rules and those that span modules. They share one import of the classes, which is the slow part. */
 @AnalyzeClasses(
@@ -293,6 +295,14 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule stylingUsesOnlyStyleSheets =
             noAppClasses().should().callMethod(javafx.scene.Node.class, "setStyle", String.class);
+
+    /** {@link ClipboardText} removes the CRs that Windows' clipboard adds to all text. */
+    @ArchTest
+    static final ArchRule onlyClipboardTextUsesTheClipboard = noAppClasses()
+            .and()
+            .doNotBelongToAnyOf(ClipboardText.class)
+            .should()
+            .callMethod(Clipboard.class, "getSystemClipboard");
 
     /** Excludes the member, which has its own test, and the generated protobuf messages. */
     static final class ClientSide implements ImportOption {

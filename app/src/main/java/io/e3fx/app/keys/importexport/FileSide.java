@@ -9,6 +9,7 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.paste.TabAddresses;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
+import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PathField;
@@ -31,7 +32,6 @@ import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
@@ -43,7 +43,6 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
-import javafx.scene.input.Clipboard;
 import javafx.stage.FileChooser;
 import javafx.stage.Window;
 
@@ -117,7 +116,7 @@ final class FileSide implements ComparisonSide {
     }
 
     private void readClipboard() {
-        String text = Objects.requireNonNullElse(Clipboard.getSystemClipboard().getString(), "");
+        String text = ClipboardText.read();
         paste(text, ImportReader.formatOf(text));
     }
 

@@ -228,6 +228,20 @@ class LocalFaultsTest extends KitWindow {
     }
 
     @Test
+    void clientFaultAsksOnProduction() {
+        driver.choose(AppCommand.PRODUCTION);
+        driver.open("experiments");
+        driver.click("#experiments-clientFault");
+        driver.click("#dialog-action");
+
+        driver.expect("the question", () -> driver.shows("Confirm a change in production"));
+        assertThat(control.faults()).isEmpty();
+        driver.click("#dialog-action");
+        driver.advance(Duration.ofSeconds(3));
+        assertThat(control.faults()).hasSize(3);
+    }
+
+    @Test
     void slowsAllMembersFromExperimentsAndHealsThemWithOneClick() {
         driver.open("experiments");
         driver.click("#experiments-clientFault");

@@ -75,7 +75,9 @@ public record ClientFaultDialog(Page page, Consumer<ClusterCommand> send) {
         ClientFault fault = command.fault();
         String name = "clientFault." + fault.kind().name();
         if (!fault.kind().destroysData()) {
-            send.accept(command);
+            String target = command.member().orElseGet(() -> page.text("clientFault.allMembers"));
+            String what = page.text("production.memberCommand", target, page.text(name));
+            page.gate().confirm(Impact.NO_KEY, what, () -> send.accept(command));
         } else if (page.safeguard().mayWrite()) {
             String leases =
                     !fault.lease().isEmpty() ? "oneLease" : fault.prefix().isEmpty() ? "allLeases" : "someLeases";

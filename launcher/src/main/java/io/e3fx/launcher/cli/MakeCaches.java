@@ -191,8 +191,6 @@ public final class MakeCaches {
         if (Files.notExists(output)) {
             return false;
         }
-        // Make the cache writable. The JVM creates it read-only, and Windows refuses to replace or delete such a file.
-        var _ = output.toFile().setWritable(true);
         Files.move(output, destination.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         return true;
     }

@@ -174,8 +174,6 @@ public final class NodeCache {
             training.finish(aot);
             Path folder = folder(runtime.nodeLib());
             deleteCaches(folder);
-            // Make the cache writable, so that Windows can delete it later. The JVM creates it read-only.
-            var _ = output.toFile().setWritable(true);
             // Move to a temporary name first. A move between file systems copies the file, and a starting member must
             // not see a partial copy.
             Path staged = Files.move(output, folder.resolve("node.tmp"), StandardCopyOption.REPLACE_EXISTING);

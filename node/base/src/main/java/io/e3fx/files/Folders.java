@@ -58,7 +58,7 @@ public final class Folders {
                 }
             }
         } else if (IS_WINDOWS && Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
-            // Windows does not delete a read-only file, such as an AOT cache.
+            // Windows does not delete a read-only file.
             var _ = path.toFile().setWritable(true);
         }
         Files.deleteIfExists(path);

@@ -52,8 +52,9 @@ import org.testfx.api.FxRobot;
 import org.testfx.util.WaitForAsyncUtils;
 
 /**
- * Measures changes of many keys in the app on real etcd, and prints the tables of docs/contributing/benchmarks.md. It checks results,
- * but not times. {@code e3fx.bench.keys} lists the sizes. The pipe needs a built {@code e3fx} script in {@code e3fx.command}.
+ * Measures changes of many keys in the app on real etcd; see docs/contributing/benchmarks.md. It checks results, but
+ * not times. {@code e3fx.bench.keys} lists the sizes. The pipe needs a built {@code e3fx} script in
+ * {@code e3fx.command}.
  */
 @ExtendWith(FxExtension.class)
 @Timeout(value = 1, unit = TimeUnit.HOURS)

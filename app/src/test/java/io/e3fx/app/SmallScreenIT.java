@@ -172,7 +172,7 @@ class SmallScreenIT extends KitWindow {
         visitPages();
     }
 
-    /** The previous command may have left the key or the present revision. */
+    /** The previous command may have left the key or the present revision, or narrowed the tree. */
     private void select(String path) {
         Workspace page = driver.workspace();
         if (FxExtension.onFx(() -> page.lookup("#search-close")) instanceof Button close
@@ -181,6 +181,9 @@ class SmallScreenIT extends KitWindow {
         }
         if (FxExtension.onFx(() -> page.cluster().source().isPast())) {
             driver.robot().interact(page.cluster()::readLive);
+        }
+        if (FxExtension.onFx(page.commands().checkedProperty(AppCommand.SHOW_ONLY)::get)) {
+            driver.robot().interact(() -> page.run(AppCommand.SHOW_ONLY));
         }
         driver.reveal(path);
     }

@@ -6,6 +6,7 @@ import io.e3fx.app.cluster.members.MembersView;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.WrappingRow;
 import io.e3fx.icons.Icon;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import javafx.scene.layout.HBox;
  */
 final class OverviewView extends BorderPane {
 
-    private static final double MIN_ONE_LINE_WIDTH = 870;
+    private static final double MIN_ONE_LINE_WIDTH = 930;
     private static final double SCROLL_BAR_WIDTH = 8;
 
     OverviewView(
@@ -40,7 +41,7 @@ final class OverviewView extends BorderPane {
         Runnable copy = () -> page.host()
                 .copy(report(verdict, members, health, page.context().clock().instant()), texts.get("page.overview"));
         verdict.summary().getChildren().add(page.controls("members").iconButton("copyOverview", Icon.COPY, copy));
-        HBox actions = Nodes.row("overview-actions", members.actions());
+        HBox actions = new WrappingRow("overview-actions", members.actions());
         maintenance.ifPresent(actions.getChildren()::add);
         BorderPane header = new BorderPane();
         header.getStyleClass().add("overview-header");

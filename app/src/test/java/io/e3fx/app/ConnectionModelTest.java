@@ -473,6 +473,7 @@ class ConnectionModelTest extends KitWindow {
                 .forEach(this::close);
         TestCluster stranger = kit.cluster(2);
         stranger.put(ModelSite.KEY, "ten");
+        stranger.http("PUT", "/v2/keys" + ModelSite.KEY + "?value=ten", "");
         stranger.putV2(ModelSite.KEY, "ten");
         entry.site().replaceWith(stranger, () -> {
             user.pause();
@@ -534,6 +535,7 @@ class ConnectionModelTest extends KitWindow {
         closeTabsOf(entry.site());
         TestCluster stranger = kit.cluster(2);
         stranger.put(ModelSite.KEY, "ten");
+        stranger.http("PUT", "/v2/keys" + ModelSite.KEY + "?value=ten", "");
         entry.site().replaceWith(stranger, () -> visit(entry.site()));
         user.pause();
         openSaved(entry);

@@ -2,9 +2,11 @@ package io.e3fx.app.format;
 
 import io.e3fx.app.format.JsonStrings.Range;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
@@ -84,11 +86,13 @@ public final class JsonEscapes {
      * is spelled like the others. What is not JSON stays as it was typed.
      */
     public String store(String edited) {
-        if (!startsLikeJson(edited)) {
-            return edited;
-        }
         List<Range> strings = JsonStrings.in(edited);
         List<String> typed = contents(edited, strings);
+        // Text above the JSON, such as a comment, does not make it another value.
+        boolean isReplaced = !startsLikeJson(edited) && Collections.disjoint(Set.copyOf(shown), typed);
+        if (isReplaced) {
+            return edited;
+        }
         List<String> spelled = isUniform
                 ? typed.stream().map(this::escaped).toList()
                 : respelled(stored, shown, typed, this::storeString);

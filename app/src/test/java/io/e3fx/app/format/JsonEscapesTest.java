@@ -26,6 +26,14 @@ class JsonEscapesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"// note\n", "# note\n", "/* note */\n", "x"})
+    void textAboveTheJsonKeepsItsEscapes(String above) {
+        String stored = "{\n  \"a\": \"\\u4e0a\",\n  \"b\": \"\\u6d77\"\n}";
+        assertThat(JsonEscapes.of(stored).orElseThrow().store(above + JsonEscapes.readable(stored)))
+                .isEqualTo(above + stored);
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "[\"\\u0022\\u003c\\u202e\\u00a0\\ud83d\"]",

@@ -538,6 +538,7 @@ class ConnectionModelTest extends KitWindow {
         stranger.http("PUT", "/v2/keys" + ModelSite.KEY + "?value=ten", "");
         entry.site().replaceWith(stranger, () -> visit(entry.site()));
         user.pause();
+        user.respondAndCheck();
         openSaved(entry);
         if (isLive(entry)) {
             assertThat(isMarked()).as("the mark after the port has returned").isTrue();

@@ -3,6 +3,7 @@ package io.e3fx.app;
 import static io.e3fx.app.ConnectionScreen.title;
 import static io.e3fx.app.ui.Keystrokes.pressed;
 import static io.e3fx.app.ui.Keystrokes.typed;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.ConnectionOracle.Entry;
 import io.e3fx.app.page.AppCommand;
@@ -74,6 +75,7 @@ final class ModelUser {
     void select(Tab tab) {
         if (!tab.equals(main().selected())) {
             log("  select " + title(tab));
+            assertThat(app.driver.dialogs()).as("dialogs that block the tabs").isEmpty();
             main().select(tab);
             oracle.select(tab);
         }

@@ -124,15 +124,55 @@ class FinishingTasksTest extends EditorWindow {
     }
 
     @Test
+    void editedValueOverwritesTheOnlyExistingKey() {
+        put("/staging/db", "host=staging");
+        put("/prod/db", "host=old");
+        previewCopy("/staging/db", "/prod/db");
+
+        driver.click("#preview-edit");
+        replaceInPreview("staging", "prod");
+        assertThat(driver.shows("Update 1 key")).isTrue();
+        driver.click("#preview-discard");
+        assertThat(driver.shows("Update 1 key")).as("with the source's value").isFalse();
+        replaceInPreview("staging", "prod");
+        driver.click("#dialog-action");
+
+        assertThat(get("/prod/db")).isEqualTo("host=prod");
+    }
+
+    @Test
+    void editedValueIsNotSkippedWithOtherExistingKeys() {
+        List.of("a", "b").forEach(name -> put("/staging/" + name, "host=staging"));
+        List.of("a", "b").forEach(name -> put("/prod/" + name, "host=old"));
+        previewCopy("/staging", "/prod");
+        driver.click("#plan-items");
+        driver.press(KeyCode.END);
+
+        driver.click("#preview-edit");
+        replaceInPreview("staging", "prod");
+        driver.click("#dialog-action");
+
+        assertThat(driver.showsPartly("An edited key exists")).isTrue();
+        assertThat(values(cluster)).containsEntry("/prod/a", "host=old").containsEntry("/prod/b", "host=old");
+        driver.click("#plan-OVERWRITE");
+        driver.click("#dialog-action");
+        assertThat(values(cluster)).containsEntry("/prod/b", "host=prod");
+    }
+
+    private void previewCopy(String from, String to) {
+        connect();
+        driver.reveal(from);
+        driver.choose(AppCommand.COPY_TO);
+        driver.enter("#transfer-place", to);
+        driver.press(KeyCode.ENTER);
+    }
+
+    @Test
     void editedCopyOfAnIdenticalKeyDetachesItsLeaseOnlyIfSelected() {
         put("/staging/db", "same");
         long lease = cluster.grantLease(Duration.ofHours(1));
         cluster.put("/prod/db", "same", lease);
-        connect();
-        driver.reveal("/staging/db");
-        driver.choose(AppCommand.COPY_TO);
-        driver.enter("#transfer-place", "/prod/db");
-        driver.press(KeyCode.ENTER);
+        previewCopy("/staging/db", "/prod/db");
 
         replaceInPreview("same", "other");
         driver.expect("the warning", () -> driver.showsPartly("expiry would change"));

@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
+import javafx.scene.control.ComboBox;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
@@ -144,6 +146,7 @@ class SnapshotWindowTest extends KitWindow {
         Path backup = home.resolve("backup.db");
         KitSnapshots.save(cluster, backup);
         connect();
+        driver.choose(AppCommand.PRODUCTION);
         cluster = kit.cluster();
         connect();
         openSnapshot(backup);
@@ -151,6 +154,15 @@ class SnapshotWindowTest extends KitWindow {
         driver.click("#snapshot-restoreKeys");
 
         driver.expect("the choice", () -> driver.isUsable("#other-cluster"));
+        assertThat(FxExtension.onFx(() -> {
+                    ComboBox<Object> choice =
+                            driver.robot().lookup("#other-cluster").queryComboBox();
+                    return Stream.of(choice.getValue(), choice.getItems().getLast())
+                            .map(each -> choice.getConverter().toString(each).endsWith("(production)"))
+                            .toList();
+                }))
+                .as("whether the suggested cluster, and the last one, are production")
+                .containsExactly(false, true);
         assertThat(FxExtension.onFx(() ->
                         driver.robot().lookup("#other-cluster").queryComboBox().getHeight()))
                 .isLessThan(50);

@@ -25,6 +25,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -239,6 +240,8 @@ final class TabHost extends WindowMessages implements PagesHost {
         List<Workspace> others = tabs.all().stream()
                 .map(ClusterPages::shown)
                 .filter(other -> !other.equals(page) && !other.isSnapshot() && !other.isCovered())
+                // The first one is suggested.
+                .sorted(Comparator.comparing(other -> other.gate().isProduction()))
                 .toList();
         Consumer<Workspace> shown = other -> {
             tabs.show(other.cluster());
@@ -250,13 +253,19 @@ final class TabHost extends WindowMessages implements PagesHost {
             // A ComboBox would show a workspace itself instead of its label, because it is a node.
             List<ShownCluster> clusters =
                     others.stream().<ShownCluster>map(Workspace::cluster).toList();
-            ComboBox<ShownCluster> choice =
-                    new Controls(page.texts(), "restoreTo").choice("cluster", clusters, this::title);
+            ComboBox<ShownCluster> choice = new Controls(page.texts(), "restoreTo")
+                    .choice("cluster", clusters, cluster -> asDestination(cluster, title(cluster)));
             choice.setId("other-cluster");
             new Form(window(), Icon.COPY, page.texts(), "restoreTo")
                     .input(choice.getAccessibleText(), choice)
                     .confirm(() -> shown.accept(others.get(clusters.indexOf(choice.getValue()))));
         }
+    }
+
+    private String asDestination(ShownCluster cluster, String name) {
+        boolean isMarked =
+                workspaceOf(cluster).filter(Workspace::isMarkedAsProduction).isPresent();
+        return isMarked ? context.texts().get("destination.production", name) : name;
     }
 
     @Override
@@ -265,7 +274,7 @@ final class TabHost extends WindowMessages implements PagesHost {
         for (ClusterPages pages : tabs.all()) {
             Workspace shown = pages.shown();
             if (!shown.isSnapshot() && !shown.isCovered()) {
-                String name = tabs.tabOf(shown.cluster()).orElseThrow().getText();
+                String name = asDestination(shown.cluster(), tabName(shown.cluster()));
                 for (ApiVersion api : pages.apisFor(source)) {
                     all.add(new CopyDestination(
                             shown.cluster(),

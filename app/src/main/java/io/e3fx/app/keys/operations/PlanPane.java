@@ -32,6 +32,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.RadioButton;
+import javafx.scene.control.Toggle;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.VBox;
 
@@ -54,6 +55,9 @@ final class PlanPane extends VBox implements AutoCloseable {
     private final VBox conflicts = Nodes.column("plan", taken);
     private final Label warnings = message("");
     private final Label atomicity = message("");
+
+    /** The choice that an edit has replaced with Overwrite. It returns if the edit is discarded. */
+    private Optional<Toggle> replacedChoice = Optional.empty();
 
     /** The plan with the user's edits. The list reads it in the background. */
     private volatile Edited edited;
@@ -95,9 +99,23 @@ final class PlanPane extends VBox implements AutoCloseable {
             Plan before = edited.plan();
             edited = new Edited(planned.withEdits(now.values()), now.keySet());
             cleared.followEdit(before, edited.plan());
+            overwriteEdited();
             lines.refresh();
         }));
         onChoice(this::showTotals);
+    }
+
+    /** Whoever edits the value of an existing key wants it written. That says nothing about other existing keys. */
+    private void overwriteEdited() {
+        BitSet existing = edited.plan().rows(TargetState.TAKEN);
+        boolean areAllEdited = !existing.isEmpty() && existing.stream().allMatch(edited.rows()::contains);
+        if (!areAllEdited) {
+            replacedChoice.ifPresent(choices::selectToggle);
+            replacedChoice = Optional.empty();
+        } else if (onExisting() != OnExisting.OVERWRITE) {
+            replacedChoice = Optional.of(choices.getSelectedToggle());
+            choices.selectToggle(choices.getToggles().get(OnExisting.OVERWRITE.ordinal()));
+        }
     }
 
     /** Shows the value of the selected key. A move shows only what it would overwrite. */
@@ -133,8 +151,13 @@ final class PlanPane extends VBox implements AutoCloseable {
         return edits.editsProperty().map(now -> !now.isEmpty());
     }
 
-    /** See {@link PreviewValue#mayWrite}. */
+    /** Like {@link PreviewValue#mayWrite}, and false if an edited value would be skipped. */
     boolean mayWrite(Consumer<String> showError) {
+        boolean hasEditedExisting = plan().rows(TargetState.TAKEN).stream().anyMatch(edited.rows()::contains);
+        if (hasEditedExisting && onExisting() != OnExisting.OVERWRITE) {
+            showError.accept(texts.get("plan.editSkipped"));
+            return false;
+        }
         return value.mayWrite(showError);
     }
 

@@ -541,6 +541,10 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         stale.show(now);
     }
 
+    public boolean isMarkedAsProduction() {
+        return safeguard.markedProperty().getValue();
+    }
+
     public boolean isWritable() {
         return !isSnapshot() && !isCovered() && !availability.isDenied(Need.DELETE);
     }

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.javafx.scene.SceneHelper;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Keystrokes;
 import io.e3fx.app.ui.Shortcuts;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.icons.Icon;
 import io.e3fx.os.OperatingSystem;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +24,7 @@ import javafx.event.EventType;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
@@ -96,6 +100,25 @@ class SystemHabitsTest extends EditorWindow {
         driver.press(KeyCode.ENTER);
 
         driver.expect("the copy", () -> get("/app/copy").equals("first"));
+    }
+
+    @Test
+    void enterDoesNotToggleACheckBox() {
+        Texts texts = driver.workspace().texts();
+        driver.robot().interact(() -> {
+            CheckBox option = new CheckBox();
+            option.setId("option");
+            new Form(wiring.window().window(), Icon.KEY, texts, "restoreTo")
+                    .add(option)
+                    .withoutDefaultButton()
+                    .focusing(option)
+                    .confirm(() -> {});
+        });
+        driver.expect("the option", () -> driver.hasFocus("#option"));
+
+        driver.press(KeyCode.ENTER);
+
+        assertThat(((CheckBox) node("#option")).isSelected()).isFalse();
     }
 
     @Test

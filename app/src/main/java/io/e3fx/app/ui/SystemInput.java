@@ -4,8 +4,11 @@ import com.sun.javafx.scene.SceneEventDispatcher;
 import javafx.event.Event;
 import javafx.event.EventDispatchChain;
 import javafx.event.EventDispatcher;
+import javafx.event.EventTarget;
 import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.RadioButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyCombination;
@@ -68,7 +71,7 @@ public final class SystemInput implements EventDispatcher {
             }
             return isContextClick ? asSecondary(mouse) : mouse;
         }
-        if (event instanceof KeyEvent key && ENTER.match(key) && key.getTarget() instanceof ButtonBase) {
+        if (event instanceof KeyEvent key && ENTER.match(key) && isButton(key.getTarget())) {
             boolean hasDefaultButton = scene.getAccelerators().containsKey(ENTER);
             return hasDefaultButton
                     ? key
@@ -85,6 +88,11 @@ public final class SystemInput implements EventDispatcher {
                             false);
         }
         return event;
+    }
+
+    /** Enter must not change an option. */
+    private static boolean isButton(EventTarget target) {
+        return target instanceof ButtonBase && !(target instanceof CheckBox || target instanceof RadioButton);
     }
 
     private static MouseEvent asSecondary(MouseEvent mouse) {

@@ -55,6 +55,10 @@ class LocalControlsTest extends KitWindow {
         driver.expect("the mark on Home", () -> driver.shows("Production"));
         driver.choose(AppCommand.RESET_LOCAL);
         cancelProductionQuestion();
+        driver.choose(AppCommand.LOCAL_SETTINGS);
+        cancelProductionQuestion();
+        driver.choose(AppCommand.SHARE_LOCAL);
+        cancelProductionQuestion();
         driver.click("#stop-local");
         cancelProductionQuestion();
         assertThat(cluster.members()).allMatch(TestMember::isRunning);

@@ -53,6 +53,7 @@ public final class LocalOverview extends VBox {
         SettingsDialogs settings = new SettingsDialogs(
                 cluster,
                 page.host(),
+                page.gate(),
                 page.context().background(),
                 page.context().texts());
         address.setGraphic(Icon.CONNECT.view());

@@ -3,9 +3,11 @@ package io.e3fx.app.local;
 import io.e3fx.app.page.WindowHost;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Form;
+import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.WriteGate;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.ClusterMove;
 import io.e3fx.launcher.cluster.ExtraFlags;
@@ -26,7 +28,8 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 
 /** The dialogs that change the settings of an existing local cluster. They restart a running one. Confined to the FX thread. */
-public record SettingsDialogs(LocalViewModel cluster, WindowHost host, Background background, Texts texts) {
+public record SettingsDialogs(
+        LocalViewModel cluster, WindowHost host, WriteGate gate, Background background, Texts texts) {
 
     private record Input(Optional<MemberMemory> memory, List<String> flags, int firstPort, ClusterSpec access) {}
 
@@ -140,7 +143,8 @@ public record SettingsDialogs(LocalViewModel cluster, WindowHost host, Backgroun
         boolean endsOwner = cluster.state() instanceof LocalState.Present present && present.endsWithOtherProcess();
         String effect =
                 texts.join(texts.get("moveCluster.sentence"), endsOwner ? texts.get("clusterSettings.endsOwner") : "");
-        return form.add(Nodes.shownWhen(RequestDialog.message(effect), restarts))
+        return form.writing(gate, Impact.NO_KEY)
+                .add(Nodes.shownWhen(RequestDialog.message(effect), restarts))
                 .labelledBy(restarts.map(isRestart -> texts.get(name + (isRestart ? ".restart" : ".action"))));
     }
 }

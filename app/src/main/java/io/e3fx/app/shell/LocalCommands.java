@@ -263,7 +263,7 @@ final class LocalCommands implements LocalRow.Actions {
     }
 
     private SettingsDialogs settings(LocalViewModel cluster) {
-        return new SettingsDialogs(cluster, host, background, texts);
+        return new SettingsDialogs(cluster, host, place.gate(cluster), background, texts);
     }
 
     @Override

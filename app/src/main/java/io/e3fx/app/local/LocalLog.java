@@ -39,12 +39,15 @@ public final class LocalLog {
             case ClusterCommand.Lead lead -> lead.member();
             case ClusterCommand.Isolate isolate -> isolate.member();
             case ClusterCommand.Slow slow -> slow.member();
+            case ClusterCommand.Heal heal -> heal.member().orElse("");
+            case ClusterCommand.Add add -> add.name().orElse("") + (add.isLearner() ? " --learner" : "");
+            case ClusterCommand.Promote promote -> promote.member();
             case ClusterCommand.Remove remove -> remove.member();
             case ClusterCommand.Wipe wipe -> wipe.member();
             case ClusterCommand.Inject inject ->
                 inject.fault().kind() + " " + inject.member().orElse("");
             default -> "";
         };
-        return (command.getClass().getSimpleName() + " " + target).strip();
+        return (command.getClass().getSimpleName() + " " + target.strip()).strip();
     }
 }

@@ -3,6 +3,7 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Folders;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,15 @@ record DataReplacement(ClusterFiles files) {
     /** Completes a replacement that was committed, and discards one that was not. */
     void finish() throws IOException {
         Folders.delete(folder(STAGED));
+        try {
+            replaceWithCommitted();
+        } catch (IOException e) {
+            throw new IOException(
+                    ClusterException.reason(e) + "; the reset is unfinished, and the next start will complete it", e);
+        }
+    }
+
+    private void replaceWithCommitted() throws IOException {
         if (Files.isDirectory(folder(COMMITTED))) {
             deleteData();
             advance(COMMITTED, CLEARED);

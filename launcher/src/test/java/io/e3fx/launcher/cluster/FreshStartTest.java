@@ -96,6 +96,17 @@ class FreshStartTest {
         assertNoLeftovers();
     }
 
+    @Test
+    void failureAfterTheCommitSaysThatTheResetIsUnfinished() throws Exception {
+        ClusterFiles staged =
+                new ClusterFiles(Files.createDirectory(files.folder().resolve("fresh.cleared")));
+        Files.copy(saved, staged.initialSnapshot());
+        Files.createDirectories(files.initialSnapshot().resolve("obstacle"));
+
+        assertThatThrownBy(() -> ClusterOpening.of(files.folder(), ClusterSpec.ANY))
+                .hasMessageContaining("the reset is unfinished");
+    }
+
     private void assertNoLeftovers() {
         assertThat(files.folder()).isDirectoryNotContaining("glob:**/fresh*");
     }

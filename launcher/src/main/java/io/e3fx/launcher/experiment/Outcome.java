@@ -55,8 +55,8 @@ public sealed interface Outcome {
          */
         OTHER_VOTERS,
         /**
-         * The cluster has learners that the launcher does not know. To rejoin, a wiped member needs the full member
-         * list, which the launcher therefore cannot supply.
+         * The cluster has a learner. The experiments treat each of the launcher's members as a voter. To rejoin, a wiped
+         * member also needs the full member list, which the launcher cannot supply if it does not know a learner.
          */
         LEARNERS,
         /**

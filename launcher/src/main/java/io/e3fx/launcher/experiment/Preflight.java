@@ -37,6 +37,9 @@ final class Preflight {
         if (!clusterStatus.isRunning()) {
             return Optional.of(new Rejected(Reason.NOT_RUNNING));
         }
+        if (clusterStatus.members().stream().anyMatch(one -> one.member().isLearner())) {
+            return Optional.of(new Rejected(Reason.LEARNERS));
+        }
         if (clusterStatus.members().size() < Experiment.MIN_MEMBERS) {
             return Optional.of(new Rejected(Reason.TOO_SMALL));
         }

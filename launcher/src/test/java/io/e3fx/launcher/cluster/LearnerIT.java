@@ -34,6 +34,7 @@ class LearnerIT {
             assertThat(folder.resolve("cluster.json")).content().contains("\"format\":5");
             assertThat(CommandRun.of(home, "add", "--learner").err()).contains("too many learners");
             assertThat(CommandRun.of(home, "remove", "etcd1", "--yes").err()).contains("etcd1 is the last member");
+            assertThat(CommandRun.of(home, "experiment", "kill-leader").err()).contains("has a learner");
 
             run("stop", "etcd2");
             assertThat(cluster.quorum().hasMajority()).isTrue();

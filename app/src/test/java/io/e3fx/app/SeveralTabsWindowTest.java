@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.Node;
 import javafx.scene.Parent;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.Tab;
@@ -287,6 +288,56 @@ class SeveralTabsWindowTest extends EditorWindow {
         driver.type("ann-password\n");
         driver.expect("the next prompt", () -> driver.shows("Password for other"));
         driver.press(KeyCode.ESCAPE);
+    }
+
+    @Test
+    void passwordOfAnEditIsCheckedInTheApiOfItsTab() throws Throwable {
+        cluster = kit.cluster();
+        put("/orders/1", "1");
+        keychain.store("ann at " + cluster.url(), cluster.addUser("ann", "/").password());
+        cluster.addUser("bob", "/");
+        enableV2Auth();
+        cluster.enableAuth();
+        restart(() -> Files.writeString(home.resolve("settings.json"), """
+                {"version":2,"connections":[
+                  {"name":"orders","addresses":"%s","user":"ann","passwords":"keychain"}]}""".formatted(cluster.url())));
+        openSaved("orders");
+        editOrders(() -> driver.enter("#connect-user", "bob"));
+        driver.enter("#ask-password", "bob-password");
+        driver.robot()
+                .interact(() -> driver.robot()
+                        .lookup("#connection-keychain")
+                        .queryAs(CheckBox.class)
+                        .setSelected(false));
+        driver.click("#dialog-action");
+
+        driver.settle();
+        driver.expect("no second prompt", () -> driver.dialogs().isEmpty());
+        select(1);
+        driver.requireLive(ApiVersion.V3);
+    }
+
+    @Test
+    void v2UserWhoMayNotReadGetsTheTabByRepeatingThePassword() throws Throwable {
+        cluster = kit.cluster();
+        cluster.http("PUT", "/v2/auth/users/eve", "{\"user\":\"eve\",\"password\":\"right\"}");
+        enableV2Auth();
+        restart(() -> Files.writeString(home.resolve("settings.json"), """
+                {"version":2,"connections":[%1$s],"open":[%1$s]}""".formatted(
+                        "{\"name\":\"orders\",\"addresses\":\"%s\",\"user\":\"eve\",\"api\":\"v2\"}"
+                                .formatted(cluster.url()))));
+
+        for (String password : List.of("typo", "right", "right")) {
+            driver.expect("the prompt", () -> driver.shows("Password for orders"));
+            driver.type(password + "\n");
+        }
+
+        driver.expect("the tab", () -> titles().equals(List.of("Home", "orders")));
+    }
+
+    private void enableV2Auth() {
+        cluster.http("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"pw\"}");
+        cluster.http("PUT", "/v2/auth/enable", "");
     }
 
     private void requestSandboxAndLeave() {

@@ -22,6 +22,7 @@ import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.PromptQueue;
 import io.e3fx.app.ui.SavePrompt;
 import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.client.ApiVersion;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.SaveTarget;
 import io.e3fx.keyspace.formats.InvalidFileException;
@@ -132,7 +133,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     @Override
     public void open(Connection connection) {
         if (!tabs.select(connection)) {
-            opener.open(new Request(connection, requests.start(), this::showDetected));
+            opener.open(new Request(connection, requests.start(), settingsStore::withLastKeyspace, this::showDetected));
         }
     }
 
@@ -164,8 +165,8 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     }
 
     /** Passes on the connection's settings, even if its cluster does not respond. Prompts for a missing password. */
-    void prepare(Connection connection, Target target) {
-        opener.reopen(List.of(new Request(connection, () -> false, target)));
+    void prepare(Connection connection, ApiVersion shown, Target target) {
+        opener.reopen(List.of(new Request(connection, () -> false, access -> access.with(shown), target)));
     }
 
     /** Runs the action later, when the keychain can no longer give this connection a password that was removed. */

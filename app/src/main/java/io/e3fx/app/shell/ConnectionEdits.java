@@ -78,7 +78,7 @@ record ConnectionEdits(RemoteTabs remoteTabs, ConnectionCommands connections, Se
                 waiting.connection().with(waiting.pending().orElseThrow().form());
         connections.whenKeychainIsCurrent(edited, () -> {
             if (remoteTabs.isStill(tab, waiting)) {
-                connections.prepare(edited, (access, filled, selects) -> {
+                connections.prepare(edited, pages(tab).access().api(), (access, filled, selects) -> {
                     if (remoteTabs.isStill(tab, waiting)) {
                         if (selects) {
                             remoteTabs.select(tab, Optional.empty());

@@ -9,18 +9,18 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.WindowHost;
 import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.app.session.check.ApiSearch;
-import io.e3fx.app.session.check.CheckResult;
 import io.e3fx.app.session.check.ConnectionCheck;
-import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.shell.settings.ClusterPins;
 import io.e3fx.app.shell.settings.OpenCluster;
+import io.e3fx.app.ssh.ProcessTunnel;
 import io.e3fx.app.ssh.TunnelException;
 import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.PromptQueue;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +28,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.FXCollections;
@@ -50,8 +51,13 @@ final class ConnectionOpener {
      * A connection to open.
      *
      * @param isAwaited whether the user {@linkplain TabRequests still waits} for it
+     * @param inApiOfTab switches to the API that the tab will use if the connection does not choose one
      */
-    record Request(Connection connection, BooleanSupplier isAwaited, Target target) {}
+    record Request(
+            Connection connection,
+            BooleanSupplier isAwaited,
+            UnaryOperator<ConnectionSettings> inApiOfTab,
+            Target target) {}
 
     /** Creates the dialog in which the user corrects a connection that has failed to open. */
     interface Corrections {
@@ -199,12 +205,12 @@ final class ConnectionOpener {
     }
 
     /** Saves the password only if it has passed the check, because a saved typo would never be asked for again. */
-    private void rememberPassword(Connection typed, CheckResult check) {
+    private void rememberPassword(Connection typed, boolean isAccepted) {
         ConnectForm form = typed.form();
         Consumer<Connection> remember = owner -> store.accept(owner.with(Connection.Secrets.KEYCHAIN)
                 .with(owner.form().withPasswords(form.password(), form.files().password())));
         ownerOfPassword(typed)
-                .filter(_ -> check.hasAcceptedLogin())
+                .filter(_ -> isAccepted)
                 .ifPresentOrElse(remember, () -> host.warn(text("connection.ask.notSaved", typed.name())));
     }
 
@@ -217,16 +223,23 @@ final class ConnectionOpener {
         private final Connection connection;
         private final Mode mode;
         private final Target target;
+        private final UnaryOperator<ConnectionSettings> inApiOfTab;
+
+        /** Keep the tunnel until the tab has it. If it stopped in between, ssh would ask again, also after Cancel. */
+        private final List<ProcessTunnel.Hold> holds = new ArrayList<>();
+
         private BooleanSupplier isAwaited;
         private Phase phase = Phase.QUEUED;
         private Subscription running = Subscription.EMPTY;
         private Optional<Subscription> signIn = Optional.empty();
         private boolean remembersPassword;
+        private String rejectedPassword = "";
 
         Attempt(Request request, Mode mode) {
             this.connection = request.connection();
             this.mode = mode;
             this.target = request.target();
+            this.inApiOfTab = request.inApiOfTab();
             this.isAwaited = request.isAwaited();
         }
 
@@ -245,6 +258,7 @@ final class ConnectionOpener {
             if (attempts.remove(this)) {
                 signIn.ifPresent(Subscription::unsubscribe);
                 outcome.run();
+                holds.forEach(ProcessTunnel.Hold::close);
                 target.ended();
                 startNext();
             }
@@ -296,7 +310,7 @@ final class ConnectionOpener {
                 Optional<ApiVersion> api = mode == Mode.CONNECT ? detectApi(access) : Optional.of(access.api());
                 return api.isEmpty()
                         ? () -> fail(check)
-                        : verify(access.with(ready.api().orElseGet(api::get)), ready);
+                        : () -> verify(access.with(ready.api().orElseGet(api::get)), ready);
             } catch (ConnectForm.InvalidFieldException _) {
                 return mode == Mode.CONNECT
                         ? () -> fail(check)
@@ -320,38 +334,63 @@ final class ConnectionOpener {
             }
         }
 
-        /** Checks a password that the user has typed. Blocks, and returns the action to run next on the FX thread. */
-        private Runnable verify(ConnectionSettings access, Connection ready) throws InterruptedException {
+        /** Shows the tab. A password that the user has typed is checked first. */
+        private void verify(ConnectionSettings access, Connection ready) {
             Runnable show = () -> target.accept(access, connection.with(ready.form()), isAwaited.getAsBoolean());
-            Runnable retry = () -> {
-                if (mode == Mode.RESTORE || isAwaited.getAsBoolean()) {
-                    ask(ready);
-                } else {
-                    fail(() -> dialogs.create(ready, target).show(ready));
-                }
-            };
-            if (!remembersPassword) {
-                return signIn.isPresent() && isRejected(access) ? retry : () -> finish(show);
+            if (signIn.isEmpty()) {
+                finish(show);
+                return;
             }
-            CheckResult check =
-                    new ConnectionCheck(access, context.environment().scheduler(), _ -> {}).run();
-            if (check.failure().orElse(null) instanceof ConnectionFinding.WrongUser) {
-                return retry;
-            }
-            return () -> finish(() -> {
-                show.run();
-                rememberPassword(ready, check);
-            });
+            holds.add(access.hold());
+            ConnectionSettings ofTab = ready.api().isPresent() ? access : inApiOfTab.apply(access);
+            running = context.background().request(() -> check(ofTab, ready, show), Runnable::run, _ -> cancel());
         }
 
-        /** The tab reports every other failure. Blocks. */
-        private static boolean isRejected(ConnectionSettings access) throws InterruptedException {
-            try (var _ = access.hold()) {
+        /** Blocks, and returns the action to run next on the FX thread. The tab reports every other failure. */
+        private Runnable check(ConnectionSettings access, Connection ready, Runnable show) throws InterruptedException {
+            // A request would time out while the user types at ssh's prompt.
+            if (access.via().isPresent() && access.via().get().open().isPresent()) {
+                return () -> finishSignIn(ready, show, false);
+            }
+            if (isRejected(access, ready.form().password())) {
+                return () -> retry(ready);
+            }
+            boolean isAccepted = remembersPassword
+                    && new ConnectionCheck(access, context.environment().scheduler(), _ -> {})
+                            .run()
+                            .hasAcceptedLogin();
+            return () -> finishSignIn(ready, show, isAccepted);
+        }
+
+        private boolean isRejected(ConnectionSettings access, String password) throws InterruptedException {
+            try {
                 ClusterAccounts.checkLogin(access);
                 return false;
             } catch (EtcdException failure) {
+                if (password.equals(rejectedPassword)) {
+                    // It may be right, because v2 reports a missing permission like a wrong password.
+                    return failure.needsLogin();
+                }
                 return failure.mayNeedLogin();
             }
+        }
+
+        private void retry(Connection rejected) {
+            rejectedPassword = rejected.form().password();
+            if (mode == Mode.RESTORE || isAwaited.getAsBoolean()) {
+                ask(rejected);
+            } else {
+                fail(() -> dialogs.create(rejected, target).show(rejected));
+            }
+        }
+
+        private void finishSignIn(Connection typed, Runnable show, boolean isAccepted) {
+            finish(() -> {
+                show.run();
+                if (remembersPassword) {
+                    rememberPassword(typed, isAccepted);
+                }
+            });
         }
 
         /** Opens the dialog, or only offers it if the user has turned to something else. */

@@ -55,7 +55,8 @@ final class StoredTabs {
             if (connection.isPresent()) {
                 Reopening tab = new Reopening(index);
                 unfinished.add(tab);
-                requests.add(new ConnectionOpener.Request(connection.get(), tab::isAwaited, tab));
+                requests.add(new ConnectionOpener.Request(
+                        connection.get(), tab::isAwaited, settingsStore::withLastKeyspace, tab));
             }
         }
         connections.reopen(requests);

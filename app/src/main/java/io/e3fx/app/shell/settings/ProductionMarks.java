@@ -61,6 +61,11 @@ public record ProductionMarks(List<Address> addresses, List<Seen> seen, List<See
 
     /** Decides for one cluster. A saved production connection counts even if it has never been opened. */
     public Standing standing(ClusterSighting cluster, List<Connection> saved) {
+        if (cluster.localId().isPresent() && cluster.clusterId().isEmpty() && !isMarkedLocal(cluster)) {
+            // A local cluster that was marked before 1.9.0 has its mark only at its addresses.
+            boolean mayBeMarked = markedAddressesOf(cluster).stream().anyMatch(address -> !isOfSaved(address, saved));
+            return mayBeMarked ? new Standing.Marked() : new Standing.Unmarked();
+        }
         if (!markedAddressesOf(cluster).isEmpty()) {
             return new Standing.Marked();
         }
@@ -254,6 +259,15 @@ public record ProductionMarks(List<Address> addresses, List<Seen> seen, List<See
             return !isDeclined(cluster);
         }
         return seenAt(address).anyMatch(old -> cluster.allowsId(old.clusterId()));
+    }
+
+    /** Whether saved production connections account for the mark at the address, and for each cluster seen there. */
+    private boolean isOfSaved(Address address, List<Connection> saved) {
+        long connectionCount = production(saved)
+                .filter(connection -> connection.form().storageKeys().stream().anyMatch(address::isSamePlace))
+                .count();
+        long clusterCount = seenAt(address).map(Seen::clusterId).distinct().count();
+        return connectionCount > 0 && connectionCount >= clusterCount;
     }
 
     private boolean isMarkedLocal(ClusterSighting cluster) {

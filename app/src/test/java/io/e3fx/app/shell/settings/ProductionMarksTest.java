@@ -85,6 +85,20 @@ class ProductionMarksTest {
     }
 
     @Test
+    void stoppedLocalClusterDoesNotGetTheMarkOfASavedConnectionAtItsPort() {
+        List<Connection> saved = List.of(saved("127.0.0.1:2379", ""));
+        ClusterSighting forwarded = seen(Kind.PRODUCTION, "http://127.0.0.1:2379", "id", LOCAL);
+        ProductionMarks ofRelease18 = marked(seen(LOCAL, "own", LOCAL));
+        ProductionMarks own = ProductionMarks.NONE.with(openLocal(LOCAL, "own"));
+
+        assertThat(ProductionMarks.NONE.standing(closedLocal(LOCAL), saved)).isEqualTo(UNMARKED);
+        assertThat(marked(forwarded).standing(closedLocal(LOCAL), saved)).isEqualTo(UNMARKED);
+        assertThat(own.with(forwarded).standing(closedLocal(LOCAL), saved)).isEqualTo(MARKED);
+        assertThat(ofRelease18.with(forwarded).standing(closedLocal(LOCAL), saved))
+                .isEqualTo(MARKED);
+    }
+
+    @Test
     void memberThatIsDownIsNotForgotten() {
         assertThat(marks.withMembersOf(seen(A, "id", A))).isEqualTo(marks);
     }

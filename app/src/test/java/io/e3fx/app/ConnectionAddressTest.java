@@ -14,6 +14,7 @@ import io.e3fx.testkit.MemberFlags;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import java.time.Duration;
+import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
@@ -210,6 +211,37 @@ class ConnectionAddressTest extends KitWindow {
         dialog.enter("#address", "127.0.0.1");
         dialog.click("#connect-test");
         assertThat(dialog.text("#address")).isEqualTo("127.0.0.1:2379");
+    }
+
+    @Test
+    void logOfAnAddressListsOnlyTheClusterThatIsThere() throws Throwable {
+        put("/limit", "ten");
+        openAddress(cluster.url());
+        tryToSave();
+        main().close(main().tabs().getFirst());
+        openAddress(cluster.url());
+        assertThat(copiedLog()).contains("/limit");
+        main().close(main().tabs().getFirst());
+        TestCluster production = kit.cluster();
+        production.put("/limit", "nine");
+        forwardTo(production);
+
+        openAddress(cluster.url());
+        tryToSave();
+        connect("prod", () -> {});
+
+        assertThat(copiedLog()).startsWith("Changes in prod").containsOnlyOnce("/limit");
+    }
+
+    private String copiedLog() {
+        if (!driver.isUsable("#changeLog-copy")) {
+            driver.click("My changes");
+        }
+        if (!driver.isUsable("#changeLog-copy")) {
+            driver.click("Log");
+        }
+        driver.click("#changeLog-copy");
+        return FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString());
     }
 
     private void forwardTo(TestCluster other) {

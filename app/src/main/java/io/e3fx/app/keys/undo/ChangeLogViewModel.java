@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.undo;
 
+import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeLogId;
@@ -39,6 +40,12 @@ final class ChangeLogViewModel {
         page.scope().add(logs.onChange(changed -> mailbox.post(() -> follow(changed)))::run);
         // A new page is not in its tab yet, and so has no connection.
         mailbox.post(this::read);
+        // The first response tells which cluster's log an unsaved connection has.
+        page.scope()
+                .add(page.cluster()
+                        .statusProperty()
+                        .map(ConnectionStatus::isConnected)
+                        .subscribe((_, _) -> mailbox.post(() -> follow(id()))));
     }
 
     ObservableValue<ChangeLogs.Content> contentProperty() {

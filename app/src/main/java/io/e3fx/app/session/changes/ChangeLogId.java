@@ -19,14 +19,14 @@ public record ChangeLogId(String fileName) {
 
     /** Returns the ID for a local cluster, or else for a connection that is not saved. */
     public static ChangeLogId of(ConnectionSettings access) {
-        return access.localId()
-                .map(ChangeLogId::ofLocal)
-                .orElseGet(() -> of(
-                        UNSAVED,
-                        access.storageKeys().stream()
-                                .map(String::valueOf)
-                                .sorted()
-                                .collect(Collectors.joining(","))));
+        return access.localId().map(ChangeLogId::ofLocal).orElseGet(() -> ofUnsaved(access));
+    }
+
+    /** One address may lead to several clusters in turn, and separate clusters may have one ID. */
+    private static ChangeLogId ofUnsaved(ConnectionSettings access) {
+        String addresses =
+                access.storageKeys().stream().map(String::valueOf).sorted().collect(Collectors.joining(","));
+        return of(UNSAVED, access.expectedId().orElse("") + " " + addresses);
     }
 
     public static ChangeLogId ofLocal(String localId) {

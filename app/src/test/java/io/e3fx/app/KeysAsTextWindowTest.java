@@ -58,6 +58,22 @@ class KeysAsTextWindowTest extends KitWindow {
     }
 
     @Test
+    void keyOfASkippedPutIsNotOfferedForDeletion() {
+        put("/shop/a", "1");
+        put("/shop/token", "secret");
+        openDirectory(ApiVersion.V3);
+        paste("etcdctl put /shop/a 2\netcdctl put /shop/token \"$(cat token)\"");
+        driver.click("#differences-both");
+        driver.click("Show differences");
+        driver.expect("the key", () -> driver.shows("Update 1 key") && driver.shows("/shop/token"));
+        assertThat(driver.shows("Blocked")).isTrue();
+        driver.click("#dialog-action");
+
+        driver.expect("the put", () -> get("/shop/a").equals("2"));
+        assertThat(get("/shop/token")).isEqualTo("secret");
+    }
+
+    @Test
     void copiesRowsAndRunsSeveralSetsInV2() {
         cluster.putV2("/shop/a", "1");
         cluster.putV2("/shop/b", "2");

@@ -87,7 +87,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
                 skipped.add(top);
             }
         }
-        if (losses.count(Loss.LINE) > 0) {
+        if (losses.count(Loss.PUT) > 0 || losses.count(Loss.LINE) > 0) {
             // A skipped command may write any key.
             return _ -> true;
         }

@@ -171,20 +171,31 @@ public final class Transport implements AutoCloseable {
      * neither reveals its ID over HTTP nor has any use for the password.
      */
     private boolean checkRecipient(Endpoint endpoint) throws IOException, InterruptedException {
-        Optional<String> clusterId;
-        boolean lacksV2;
-        try (Response response = exchange(endpoint, Request.get("/v2/members"), Optional.empty())) {
-            response.text();
-            clusterId = response.clusterId();
-            lacksV2 = clusterId.isEmpty() && response.status() == NOT_FOUND;
+        GuestReply reply = askAsGuest(endpoint, Request.get("/v2/members"));
+        boolean lacksV2 = reply.isUnknownPath();
+        if (reply.clusterId().isEmpty()) {
+            // A proxy may forward only the keys.
+            reply = askAsGuest(endpoint, Request.ofKey(Request.Method.GET, directory() + Request.NO_KEY));
+            lacksV2 = lacksV2 && reply.isUnknownPath();
+        }
+        options.passwordGuard().check(reply.clusterId());
+        options.passwordGuard().checkedHttp(endpoint, !lacksV2);
+        return !lacksV2;
+    }
+
+    private record GuestReply(Optional<String> clusterId, boolean isUnknownPath) {}
+
+    private GuestReply askAsGuest(Endpoint endpoint, Request request) throws NotSentException, InterruptedException {
+        try (Response response = exchange(endpoint, request, Optional.empty())) {
+            // A missing key has the status 404 too, and a proxy may remove the ID.
+            boolean isFromV2 = response.text().contains("\"errorCode\"")
+                    || response.clusterId().isPresent();
+            return new GuestReply(response.clusterId(), !isFromV2 && response.status() == NOT_FOUND);
         } catch (NotSentException e) {
             throw e;
         } catch (IOException e) {
             throw new NotSentException(FailureText.of(e), e);
         }
-        options.passwordGuard().check(clusterId);
-        options.passwordGuard().checkedHttp(endpoint, !lacksV2);
-        return !lacksV2;
     }
 
     private Response exchange(Endpoint endpoint, Request request, Optional<String> login)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.messages.RangeRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,12 +46,8 @@ class KeyMenuWindowTest extends EditorWindow {
         driver.press(KeyCode.LEFT);
         driver.press(KeyCode.CONTEXT_MENU);
         assertThat(driver.texts()).contains("Compare with…", "Copy to…").doesNotContain("Copy value");
-        List<MenuItem> top = FxExtension.onFx(() -> Window.getWindows().stream()
-                .filter(ContextMenu.class::isInstance)
-                .map(popup -> List.copyOf(((ContextMenu) popup).getItems()))
-                .findFirst()
-                .orElseThrow());
-        assertThat(labels(top).size() + labels(submenu(top, "More")).size()).isLessThanOrEqualTo(21);
+        List<MenuItem> top = shownMenu();
+        assertThat(labels(top).size() + labels(submenu(top, "More")).size()).isLessThanOrEqualTo(22);
         driver.robot().interact(submenu(top, "Copy as").getFirst()::fire);
         driver.expect("the keys and values", () -> clipboard().equals("etcdctl put /tls/ca.pem pem"));
 
@@ -58,6 +55,38 @@ class KeyMenuWindowTest extends EditorWindow {
         assertThat(((TextField) driver.usable("#differences-directory").orElseThrow()).getText())
                 .isEqualTo("/tls");
         driver.click("#dialog-cancel");
+    }
+
+    @Test
+    void refreshesOnlyOneDirectory() {
+        put("/other/a", "1");
+        driver.reveal("/other/a");
+        driver.reveal("/tls");
+        driver.press(KeyCode.CONTEXT_MENU);
+        MenuItem refresh = submenu(shownMenu(), "More").stream()
+                .filter(item -> "Refresh directory".equals(item.getText()))
+                .findFirst()
+                .orElseThrow();
+        driver.press(KeyCode.ESCAPE);
+        var _ = cluster.traffic().takeRequests();
+
+        driver.robot().interact(refresh::fire);
+        driver.settle();
+
+        assertThat(cluster.traffic().takeRequests())
+                .map(sent -> sent.message().orElse(null) instanceof RangeRequest range
+                        ? range.getKey().toStringUtf8()
+                        : "")
+                .anyMatch(key -> key.startsWith("/tls"))
+                .noneMatch(key -> key.startsWith("/other"));
+    }
+
+    private static List<MenuItem> shownMenu() {
+        return FxExtension.onFx(() -> Window.getWindows().stream()
+                .filter(ContextMenu.class::isInstance)
+                .map(popup -> List.copyOf(((ContextMenu) popup).getItems()))
+                .findFirst()
+                .orElseThrow());
     }
 
     private static List<MenuItem> submenu(List<MenuItem> items, String label) {

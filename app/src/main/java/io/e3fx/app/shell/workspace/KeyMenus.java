@@ -81,6 +81,7 @@ final class KeyMenus {
                         hasDirectories() ? items(AppCommand.TTL) : List.of(),
                         items(SearchTool.BOOKMARK, EventsTool.WATCH),
                         List.of(
+                                Nodes.menuItem(texts.get("tree.menu.refresh"), this::refreshDirectory),
                                 onDirectory("tree.menu.openAll", cluster.keys()::openLoaded),
                                 onDirectory("tree.menu.closeAll", cluster.keys()::closeAll))));
         return List.of(
@@ -162,6 +163,11 @@ final class KeyMenus {
                         .get()
                         .filter(cluster::isDirectory)
                         .ifPresent(action));
+    }
+
+    /** The page's Refresh reads every loaded directory, which costs a large cluster much more. */
+    private void refreshDirectory() {
+        cluster.keys().loader().reload(cluster.selectedDirectory());
     }
 
     private boolean hasDirectories() {

@@ -56,7 +56,7 @@ class FinishingTasksTest extends EditorWindow {
         driver.reveal("/app");
 
         previewRestoreOf(revision);
-        driver.expect("the added keys", () -> driver.showsPartly("2 only here"));
+        driver.expect("the added keys", () -> driver.showsPartly("2 added since"));
         assertThat(driver.isUsable("#dialog-action")).isFalse();
         driver.click("#differences-all");
         put("/app/rewritten", "newer");
@@ -79,7 +79,7 @@ class FinishingTasksTest extends EditorWindow {
         driver.click("#directoryHistory-browse");
         driver.click("#revision-restore");
 
-        driver.expect("both changes", () -> driver.showsPartly("1 changed, 1 only here"));
+        driver.expect("both changes", () -> driver.showsPartly("1 changed, 1 added since"));
     }
 
     @Test
@@ -95,7 +95,7 @@ class FinishingTasksTest extends EditorWindow {
         driver.click("#directoryHistory-browse");
         driver.expect("the past", () -> driver.shows("This directory was added later"));
         driver.click("#revision-restore");
-        driver.expect("the added key", () -> driver.showsPartly("1 only here"));
+        driver.expect("the added key", () -> driver.showsPartly("1 added since"));
         driver.click("#differences-all");
         driver.click("#dialog-action");
 

@@ -101,6 +101,24 @@ class SnapshotWindowTest extends KitWindow {
     }
 
     @Test
+    void restoreDoesNotClaimThatKeysWereAddedSinceTheSnapshot() throws Exception {
+        put("/app/host", "staging");
+        Path backup = home.resolve("staging.db");
+        KitSnapshots.save(cluster, backup);
+        cluster = kit.cluster();
+        put("/app/own", "production");
+        connect();
+        openSnapshot(backup);
+        driver.reveal("/app");
+
+        driver.click("#snapshot-restoreKeys");
+
+        driver.expect("the preview", () -> driver.shows("/app/own"));
+        assertThat(driver.showsPartly("added since")).isFalse();
+        assertThat(driver.showsPartly("1 new, 1 not in the snapshot")).isTrue();
+    }
+
+    @Test
     void restoreDestinationFollowsTheSourceUntilItIsEdited() throws Exception {
         put("/staging/db/host", "old");
         put("/other", "1");

@@ -55,6 +55,11 @@ interface ComparisonSide {
         return false;
     }
 
+    /** Returns the resource bundle key of the text that counts the keys that only the destination has. */
+    default String targetOnlyCountKey() {
+        return "differences.count.ONLY_IN_TARGET";
+    }
+
     /** Returns the prefix of this source's resource bundle keys. */
     String name();
 }

@@ -89,8 +89,8 @@ final class DifferencesDialog extends RequestDialog {
                                 page.cluster().access(), context.choices().encryption()));
         hazards = new HazardsView(texts);
         value = Nodes.grow(new PreviewValue(model.edits(), context));
-        DifferencesView view =
-                Nodes.grow(new DifferencesView(model, page.session().access().separator(), context, value));
+        DifferencesView view = Nodes.grow(new DifferencesView(
+                model, page.session().access().separator(), side.targetOnlyCountKey(), context, value));
         directory.setId("differences-directory");
         side.suggestDirectory(directory.textProperty());
         includeTargetOnly = page.controls("differences").checkBox("both", scope == Scope.BOTH);

@@ -60,6 +60,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     private final Background background;
     private final Latest valueReads;
     private final char separator;
+    private final String targetOnlyCountKey;
     private final Texts texts;
     private final EncryptionKeys encryption;
     private final Label summary = Nodes.paragraph("", "dialog-sentence");
@@ -78,11 +79,18 @@ public final class DifferencesView extends VBox implements AutoCloseable {
     /**
      * Creates the view.
      *
+     * @param targetOnlyCountKey see {@link ComparisonSide#targetOnlyCountKey}
      * @param value shows the selected row; closed with this view
      */
-    public DifferencesView(DifferencesViewModel model, char separator, PageContext context, PreviewValue value) {
+    public DifferencesView(
+            DifferencesViewModel model,
+            char separator,
+            String targetOnlyCountKey,
+            PageContext context,
+            PreviewValue value) {
         this.model = model;
         this.separator = separator;
+        this.targetOnlyCountKey = targetOnlyCountKey;
         texts = context.texts();
         encryption = context.choices().encryption();
         background = context.background();
@@ -262,7 +270,7 @@ public final class DifferencesView extends VBox implements AutoCloseable {
                             + layouts;
         }
         return texts.get(
-                "differences.count." + kind,
+                kind == Kind.ONLY_IN_TARGET ? targetOnlyCountKey : "differences.count." + kind,
                 found.count(kind),
                 found.firstBlocker()
                         .map(blocked -> ChangeTexts.blocked(blocked, separator, texts))

@@ -139,9 +139,11 @@ public final class ImportExportTool implements Tool {
                 .flatMap(SnapshotSummary::report)
                 .filter(RecoveryReport::isPartial)
                 .isPresent();
+        // A snapshot may be of another cluster.
+        String extraKeys = from.session().isSnapshot() ? "restoreKeys.notInSnapshot" : "restoreKeys.added";
         String message = page.context()
                 .texts()
-                .join(restoreMessage(from), page.text(isPartial ? "restoreKeys.partial" : "restoreKeys.added"));
+                .join(restoreMessage(from), page.text(isPartial ? "restoreKeys.partial" : extraKeys));
         show(
                 new RestoreSide(from.session(), from.source(), paths, message),
                 isPartial ? Scope.SOURCE_ONLY : Scope.BOTH,

@@ -56,6 +56,11 @@ record RestoreSide(KeyspaceSession session, KeySource source, List<TreePath> pat
     }
 
     @Override
+    public String targetOnlyCountKey() {
+        return session.isSnapshot() ? "restoreKeys.count.notInSnapshot" : "restoreKeys.count.added";
+    }
+
+    @Override
     public String name() {
         return "restoreKeys";
     }

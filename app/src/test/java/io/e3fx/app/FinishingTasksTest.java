@@ -195,6 +195,58 @@ class FinishingTasksTest extends EditorWindow {
     }
 
     @Test
+    void copyWarnsOfAnEditInADeselectedRow() {
+        put("/staging/db", "same");
+        cluster.put("/prod/db", "same", cluster.grantLease(Duration.ofHours(1)));
+        previewCopy("/staging/db", "/prod/db");
+        replaceInPreview("same", "other");
+
+        driver.click("#dialog-action");
+        assertThat(driver.showsPartly("/prod/db is edited but not selected")).isTrue();
+        driver.click("#plan-leased");
+        driver.click("Update 1 key");
+
+        assertThat(get("/prod/db")).isEqualTo("other");
+    }
+
+    @Test
+    void importWarnsOnceOfAnEditInADeselectedRow() throws Exception {
+        put("/a", "same");
+        previewImport("/a=staging\n/b=new\n");
+        clickRow("/b");
+        replaceInPreview("new", "edited");
+        clickRow("/b");
+        driver.press(KeyCode.SPACE);
+
+        driver.click("#dialog-action");
+        assertThat(driver.showsPartly("/b is edited but not selected")).isTrue();
+        assertThat(get("/a")).isEqualTo("same");
+        driver.click("#dialog-action");
+
+        assertThat(values(cluster)).isEqualTo(Map.of("/a", "staging"));
+    }
+
+    @Test
+    void filesAsKeysIsDisabledWhileAValueIsEdited() throws Exception {
+        previewImport("/a=staging\n");
+        clickRow("/a");
+        assertThat(driver.isUsable("#import-asKeys")).isTrue();
+
+        replaceInPreview("staging", "prod");
+        assertThat(driver.isUsable("#import-asKeys")).isFalse();
+        driver.click("#preview-discard");
+        assertThat(driver.isUsable("#import-asKeys")).isTrue();
+    }
+
+    private void previewImport(String properties) throws Exception {
+        Path file = Files.writeString(home.resolve("keys.properties"), properties);
+        connect();
+        driver.choose(AppCommand.IMPORT);
+        driver.type(file + "\n");
+        driver.expect("the preview", () -> driver.isUsable("#differences-table"));
+    }
+
+    @Test
     void importWritesEditedValuesAfterAWarningOfBrokenJson() throws Exception {
         put("/a", "{\"host\":\"prod\"}");
         put("/b", "same");

@@ -110,6 +110,8 @@ final class DifferencesDialog extends RequestDialog {
         if (side instanceof FileSide file) {
             Node asKeys =
                     addButton(texts.get("import.asKeys"), () -> file.chooseFilesAsKeys(this, directory.getText()));
+            asKeys.setId("import-asKeys");
+            asKeys.disableProperty().bind(model.edits().editsProperty().map(edits -> !edits.isEmpty()));
             ButtonBar.setButtonUniformSize(asKeys, false);
         }
         fields.getChildren().forEach(field -> HBox.setHgrow(field, Priority.ALWAYS));
@@ -129,6 +131,7 @@ final class DifferencesDialog extends RequestDialog {
         onClosed(view::close);
         scope().add(model.stateProperty().subscribe(state -> show(state)));
         scope().add(model.selectedProperty().subscribe(_ -> showAction()));
+        scope().add(model.cleared().rowsProperty().subscribe((_, _) -> showError("")));
         scope().add(model.editedProperty().subscribe((_, _) -> {
             showError("");
             showWarnings();
@@ -162,7 +165,7 @@ final class DifferencesDialog extends RequestDialog {
 
     @Override
     protected boolean validate() {
-        return value.mayWrite(this::showError);
+        return value.mayWrite(model.cleared().get(), this::showError);
     }
 
     private void addSwap(ClusterSide other) {

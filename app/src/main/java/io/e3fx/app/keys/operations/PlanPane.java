@@ -158,7 +158,7 @@ final class PlanPane extends VBox implements AutoCloseable {
             showError.accept(texts.get("plan.editSkipped"));
             return false;
         }
-        return value.mayWrite(showError);
+        return value.mayWrite(cleared.get(), showError);
     }
 
     private Optional<ChangeSummaries.Values> values(PlanItem<?> item) {

@@ -19,6 +19,7 @@ import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.ValueEdit;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,7 @@ public final class PreviewValue extends VBox implements AutoCloseable {
     private final Button discard;
     private final Subscriptions subscriptions = new Subscriptions();
     private final Set<ValueEdit> warned = new HashSet<>();
+    private final Set<ValueEdit> warnedAsDeselected = new HashSet<>();
     private Optional<Shown> shown = Optional.empty();
     private char separator = TreePath.SLASH;
     private boolean prefersValue;
@@ -218,16 +220,36 @@ public final class PreviewValue extends VBox implements AutoCloseable {
         Nodes.show(this, showsRow || discard.getParent().isVisible());
     }
 
-    /** Whether the edited values may be written now. If not, says why; a warning is given once for each value. */
-    public boolean mayWrite(Consumer<String> showError) {
+    /**
+     * Whether the edited values may be written now. If not, says why; a warning is given once for each value.
+     *
+     * @param cleared the rows that are not selected, whose edits would be lost
+     */
+    public boolean mayWrite(BitSet cleared, Consumer<String> showError) {
         if (editorBox.isVisible() && editor.invalidInputProperty().get()) {
             editor.focus();
             return false;
         }
+        return confirmsDeselected(cleared, showError) && confirmsSyntax(cleared, showError);
+    }
+
+    private boolean confirmsDeselected(BitSet cleared, Consumer<String> showError) {
+        List<ValueEdit> lost =
+                edits.get().stream().filter(edit -> cleared.get(edit.row())).toList();
+        if (!warnedAsDeselected.addAll(lost)) {
+            return true;
+        }
+        TreePath key = TreePath.of(lost.getFirst().planned().target().bytes(), separator);
+        showError.accept(ui.text("deselected", lost.size(), key));
+        return false;
+    }
+
+    private boolean confirmsSyntax(BitSet cleared, Consumer<String> showError) {
         List<String> warnings = new ArrayList<>();
         for (ValueEdit edit : edits.get()) {
             Bytes source = edit.planned().source().value().orElse(Bytes.EMPTY);
-            if (warned.add(edit)
+            if (!cleared.get(edit.row())
+                    && warned.add(edit)
                     && ValueWarning.of(source, edit.value()).orElse(null) instanceof ValueWarning.Broken broken) {
                 String format = context.texts().get("format." + broken.format());
                 warnings.add(

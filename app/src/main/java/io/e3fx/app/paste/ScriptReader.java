@@ -177,6 +177,9 @@ final class ScriptReader {
                 forget(assignment.name().replace("+", ""));
             }
         }
+        if (ScriptVariables.changesUnknownNames(words)) {
+            forget(ScriptVariables.ALL);
+        }
         return true;
     }
 

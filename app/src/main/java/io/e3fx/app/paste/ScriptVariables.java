@@ -26,6 +26,8 @@ final class ScriptVariables {
     private static final Set<String> SETTERS =
             Set.of("read", "unset", "let", "mapfile", "readarray", "getopts", "declare", "typeset", "local");
 
+    private static final Set<String> TAKE_NAMES = Set.of("export", "declare", "typeset", "readonly", "local", "unset");
+
     private static final Pattern SIDE_EFFECT = Pattern.compile("\\$\\{(\\w+):?=|^(\\w+)\\[[^]]*]\\+?=");
     private static final Pattern ARITHMETIC = Pattern.compile("\\(\\([^\\n]{0,200}?(=|\\+\\+|--)");
 
@@ -78,7 +80,7 @@ final class ScriptVariables {
         List<Word> command = words.stream().dropWhile(Word::isAssignment).toList();
         String program = command.isEmpty() ? "" : command.getFirst().text();
         String second = command.size() > 1 ? command.get(1).text() : "";
-        if (Set.of("source", ".", "eval", "call").contains(program)) {
+        if (Set.of("source", ".", "eval", "call").contains(program) || changesUnknownNames(command)) {
             names.add(ALL);
         } else if (program.equals("for") || program.equals("select")) {
             addNames(second, names);
@@ -92,6 +94,13 @@ final class ScriptVariables {
         }
         addSideEffects(input, names);
         return names;
+    }
+
+    /** Whether only the shell knows which variables a command changes, as in {@code export $(cat .env)}. */
+    static boolean changesUnknownNames(List<Word> command) {
+        return !command.isEmpty()
+                && TAKE_NAMES.contains(command.getFirst().text())
+                && command.stream().anyMatch(word -> !word.isAssignment() && !word.isKnown());
     }
 
     private static void addSideEffects(Word word, List<String> names) {

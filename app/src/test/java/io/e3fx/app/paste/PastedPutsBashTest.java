@@ -78,6 +78,7 @@ class PastedPutsBashTest {
         Path bin = Files.createDirectory(folder.resolve("bin"));
         assertThat(Files.writeString(bin.resolve("etcdctl"), ETCDCTL).toFile().setExecutable(true))
                 .isTrue();
+        Files.writeString(folder.resolve(".env"), "A=/g\nC=/b\n");
         ProcessBuilder builder = new ProcessBuilder(BASH.path(), "-c", RUN_ALL)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)

@@ -206,6 +206,24 @@ class PastedPutsTest {
         assertThat(keys(read(script))).containsExactly("z=2");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "export $(grep -v '^#' .env | xargs)",
+                "export P=/app $(cat .env)",
+                "while IFS== read -r k v; do export \"$k=$v\"; done <.env",
+                "declare \"$line\"",
+                "typeset -x `cat .env`",
+                "readonly $(cat .env)",
+                "P=/old\nunset $(cut -d= -f1 .env)"
+            })
+    void forgetsVariablesAfterADeclarationOfUnknownNames(String line) throws Exception {
+        var found = read(line + "\netcdctl put \"${P:-/app}/db\" 1\nexport A=$(date) B=2\netcdctl put z $B");
+
+        assertThat(keys(found)).containsExactly("z=2");
+        assertThat(found.losses().count(Loss.PUT)).isOne();
+    }
+
     @Test
     void skipsEverythingAfterAnUnclosedQuote() throws Exception {
         var found = read("etcdctl put a 1\netcdctl put b 'cut\netcdctl put c 3\n");

@@ -151,6 +151,11 @@ final class RandomScript {
         "((N++))",
         "A=$(echo /e)",
         "A=/e | cat",
+        "export $(grep -v '^#' .env | xargs)",
+        "export A=@DIR@ $(cat .env)",
+        "while IFS== read -r k v; do export \"$k=$v\"; done <.env",
+        "declare \"$(tail -n 1 .env)\"",
+        "unset $(cut -d= -f1 .env)",
         "IFS=/"
     };
 

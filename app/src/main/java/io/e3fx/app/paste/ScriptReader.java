@@ -51,6 +51,9 @@ final class ScriptReader {
     /** The keys of the current list of statements, which a final ampersand would put in the background. */
     private final List<Keys> listKeys = new ArrayList<>();
 
+    /** Whether the lines are typed at the prompts of {@code etcdctl txn}, which runs only one of its branches. */
+    private boolean isInTxn;
+
     private boolean hasOthers;
     private int callEffects;
 
@@ -252,8 +255,16 @@ final class ScriptReader {
         context.input = statement.input().or(() -> piped).or(() -> logins.getFirst().input);
         CommandFinder.Found inner = CommandFinder.inStatement(words, context, used, mayBeBare);
         boolean succeeds = false;
+        boolean isBare = words.stream()
+                .dropWhile(Word::isAssignment)
+                .limit(1)
+                .anyMatch(word -> word.text().matches("get|put|del"));
         for (PastedCommand command : inner.commands()) {
-            Optional<Write> write = Write.of(command).map(own -> behindWrappers(own, command));
+            if (!isBare) {
+                isInTxn = command.isNamed("txn") && command.input().marked().isEmpty();
+            }
+            Optional<Write> write =
+                    Write.of(command).map(own -> isBare ? withoutProgram(own) : behindWrappers(own, command));
             if (write.isPresent() && isForwarded(command)) {
                 flow.function().orElseThrow().forwards = true;
             } else if (write.isPresent()) {
@@ -280,6 +291,11 @@ final class ScriptReader {
                         .filter(word -> !word.text().startsWith("-"))
                         .limit(1)
                         .anyMatch(word -> word.text().matches("\\$\\{?[@*1]}?"));
+    }
+
+    /** Returns what a put or a delete does that has no {@code etcdctl} in front. */
+    private Write withoutProgram(Write write) {
+        return isInTxn ? write.because(Reason.OTHER) : write;
     }
 
     private static Write behindWrappers(Write write, PastedCommand command) {
@@ -309,6 +325,7 @@ final class ScriptReader {
             lateKeys.addAll(line.lateKeys());
         }
         callEffects += reader.callEffects;
+        isInTxn |= reader.isInTxn;
         if (reader.flow.mayFail()) {
             flow.test(statement.end());
         }

@@ -224,6 +224,35 @@ class PastedPutsTest {
         assertThat(found.losses().count(Loss.PUT)).isOne();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "etcdctl txn --interactive",
+                "txn -i",
+                "ssh n1 'etcdctl txn -i'"
+            })
+    void skipsTheTypedBranchesOfATransaction(String txn) throws Exception {
+        var found = read("put a 1\nput user1 bad\n" + txn + """
+
+                compares:
+                value("user1") = "bad"
+
+                success requests (get, put, delete):
+                get user1
+                put user2 bad
+
+                failure requests (get, put, delete):
+                put user1 good
+
+                SUCCESS
+                etcdctl put y 2
+                put z 3
+                """);
+
+        assertThat(keys(found)).containsExactly("a=1", "y=2", "z=3");
+        assertThat(found.losses().count(Loss.PUT)).isEqualTo(3);
+    }
+
     @Test
     void skipsEverythingAfterAnUnclosedQuote() throws Exception {
         var found = read("etcdctl put a 1\netcdctl put b 'cut\netcdctl put c 3\n");

@@ -156,6 +156,7 @@ final class RandomScript {
         "while IFS== read -r k v; do export \"$k=$v\"; done <.env",
         "declare \"$(tail -n 1 .env)\"",
         "unset $(cut -d= -f1 .env)",
+        "etcdctl txn -i\nput /a @TAG@",
         "IFS=/"
     };
 

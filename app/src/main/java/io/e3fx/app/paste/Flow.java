@@ -96,6 +96,11 @@ final class Flow {
         return !blocks.isEmpty() && blocks.getFirst().end().equals("esac");
     }
 
+    /** Whether the next statement is in a loop, a function or brackets, whose output may be piped as a whole. */
+    boolean isInGroup() {
+        return blocks.stream().anyMatch(block -> !block.end().matches("fi|esac"));
+    }
+
     /** Returns the function whose body is being read. */
     Optional<ScriptFunction> function() {
         return blocks.isEmpty() ? Optional.empty() : blocks.getFirst().function();

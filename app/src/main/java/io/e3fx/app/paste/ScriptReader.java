@@ -138,7 +138,9 @@ final class ScriptReader {
             succeeds = execute(statement, command, isOwn, found);
         }
         boolean takesInput = (!found.isEmpty() && found.getFirst().isPut()) || program.matches("(ba|z|da)?sh|ssh");
-        found.addAll(mentioned(statement, takesInput));
+        boolean printsInput =
+                program.equals("cat") && !isOwn && !isPiped(statement) && !statement.writesFile() && !flow.isInGroup();
+        found.addAll(mentioned(statement, takesInput || printsInput));
         call(statement, command, isOwn, found);
         hasOthers |= found.isEmpty() && !isAssignment;
         add(found, statement);
@@ -335,7 +337,7 @@ final class ScriptReader {
         return reader.flow.hasSucceeded();
     }
 
-    /** Finds puts in command substitutions, and in input that is not a value or a script. */
+    /** Finds puts in command substitutions, and in input that is not a value, a script or only printed. */
     private static List<Write> mentioned(Statement statement, boolean takesInput) {
         List<Write> found = new ArrayList<>();
         substitutions(statement).forEach(part -> found.addAll(Write.mentioned(part, Reason.DATA)));

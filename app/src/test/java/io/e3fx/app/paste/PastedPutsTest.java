@@ -253,6 +253,32 @@ class PastedPutsTest {
         assertThat(found.losses().count(Loss.PUT)).isEqualTo(3);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "%s",
+                "if true; then\n%s\nfi"
+            })
+    void ignoresAPrintedHint(String block) throws Exception {
+        String hint = "cat <<EOF\nTo clean up: etcdctl del --prefix /app\nUsage: etcdctl put <key> <value>\nEOF";
+        var found = read("etcdctl put /app/a 1\n" + block.formatted(hint));
+
+        assertThat(keys(found)).containsExactly("/app/a=1");
+        assertThat(found.losses().names()).containsOnlyKeys(Loss.OTHER_LINE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "cat <<EOF | sh\netcdctl del a\nEOF",
+                "cat <<EOF >later.sh\netcdctl del a\nEOF",
+                "cat <<EOF\n$(etcdctl del a)\nEOF",
+                "for i in 1; do cat <<EOF\netcdctl del a\nEOF\ndone | sh"
+            })
+    void takesBackAPutThatPrintedTextMayChange(String lines) throws Exception {
+        assertThat(keys(read("etcdctl put a 1\n" + lines))).isEmpty();
+    }
+
     @Test
     void skipsEverythingAfterAnUnclosedQuote() throws Exception {
         var found = read("etcdctl put a 1\netcdctl put b 'cut\netcdctl put c 3\n");

@@ -157,6 +157,10 @@ final class RandomScript {
         "declare \"$(tail -n 1 .env)\"",
         "unset $(cut -d= -f1 .env)",
         "etcdctl txn -i\nput /a @TAG@",
+        "cat <<EOF\nTo clean up: etcdctl del --prefix /d\nEOF",
+        "cat <<EOF\n$(etcdctl put /a @TAG@)\nEOF",
+        "cat <<EOF | sh\netcdctl put /a @TAG@\nEOF",
+        "{\ncat <<EOF\netcdctl put /a @TAG@\nEOF\n} | sh",
         "IFS=/"
     };
 

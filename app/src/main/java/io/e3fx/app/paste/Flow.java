@@ -106,6 +106,12 @@ final class Flow {
         return blocks.isEmpty() ? Optional.empty() : blocks.getFirst().function();
     }
 
+    /** Whether the innermost block is a function's body. */
+    private boolean isInBody() {
+        return function().isPresent()
+                && !function().equals(blocks.stream().skip(1).findFirst().flatMap(Block::function));
+    }
+
     boolean hasSucceeded() {
         return hasSucceeded && !isAfterExit();
     }
@@ -135,6 +141,9 @@ final class Flow {
             declared = Optional.empty();
             operator = "";
         } else if (!blocks.isEmpty() && word.equals(blocks.getFirst().end())) {
+            if (isInBody()) {
+                function().ifPresent(function -> function.mayFail |= function.endsWithTest);
+            }
             hasSucceeded = blocks.pop().isSkipped();
             hasFailed = false;
             operator = "";
@@ -162,6 +171,13 @@ final class Flow {
     /** Inverts the status of the next statement, as {@code !} does. */
     void negate() {
         isNegated = !isNegated;
+    }
+
+    /** Follows the start of a simple command. If it runs after a failed test, its status replaces the test's. */
+    void start() {
+        if (isInBody() && !isNegated && (operator.isEmpty() || operator.equals("||"))) {
+            function().orElseThrow().endsWithTest = false;
+        }
     }
 
     /** Records the status of a statement that has words. */
@@ -194,8 +210,12 @@ final class Flow {
             return;
         }
         hasTested = true;
-        function().ifPresent(function -> function.mayFail = true);
         boolean isChecked = isCondition || end.equals("&&") || end.equals("||");
+        if (isChecked && isInBody()) {
+            function().orElseThrow().endsWithTest = true;
+        } else if (!isCondition) {
+            function().ifPresent(function -> function.mayFail = true);
+        }
         if (stopsOnError
                 && (!isChecked || blocks.stream().anyMatch(block -> block.end().equals(")")))) {
             exit(Reach.MAYBE);

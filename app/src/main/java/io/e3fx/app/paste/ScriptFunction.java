@@ -26,6 +26,9 @@ final class ScriptFunction {
     boolean mayExit;
     boolean mayFail;
 
+    /** Whether its body, as far as it has been read, may end with the status of a test before {@code &&}. */
+    boolean endsWithTest;
+
     /** Adds up the effects of the given calls, and of the functions that those call. */
     static ScriptFunction ofCalls(Map<String, Boolean> calls, Map<String, ScriptFunction> functions) {
         ScriptFunction all = new ScriptFunction();

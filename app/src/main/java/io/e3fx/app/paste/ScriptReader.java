@@ -103,6 +103,7 @@ final class ScriptReader {
             hasOthers = true;
             add(mentioned(statement, false), statement);
         } else if (!statement.words().isEmpty() && !(end.equals(")") && flow.isInCase())) {
+            flow.start();
             flow.ran(run(statement));
         }
         flow.end(end);
@@ -217,7 +218,10 @@ final class ScriptReader {
                     flow.exit(isPiped(statement) ? Reach.MAYBE : Reach.ALWAYS);
                 }
             }
-            case "return" -> flow.function().ifPresentOrElse(own -> own.mayFail = true, () -> flow.exit(Reach.MAYBE));
+            case "return" -> {
+                boolean mayFail = !rest.equals(List.of(new Word("0")));
+                flow.function().ifPresentOrElse(own -> own.mayFail |= mayFail, () -> flow.exit(Reach.MAYBE));
+            }
             case "goto" -> flow.exit(Reach.MAYBE);
             case "for", "select", "case" -> {}
             default -> {

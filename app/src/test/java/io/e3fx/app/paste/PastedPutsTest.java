@@ -279,6 +279,34 @@ class PastedPutsTest {
         assertThat(keys(read("etcdctl put a 1\n" + lines))).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "if [ -n \"$V\" ]; then echo \"$1\"; fi",
+                "echo \"$1\"; return 0",
+                "[ -n \"$V\" ] && echo \"$1\"; return 0",
+                "[ -n \"$V\" ] || return 0; echo \"$1\"",
+                "[ -n \"$V\" ] && echo \"$1\" || true"
+            })
+    void takesPutsAfterAHelperThatSucceeds(String body) throws Exception {
+        assertThat(keys(read("set -e\nlog() { " + body + "; }\nlog hello\netcdctl put a 1")))
+                .containsExactly("a=1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[ -n \"$V\" ] && echo \"$1\"",
+                "[ -n \"$V\" ]; return 0",
+                "[ -n \"$V\" ] || return; echo",
+                "if [ -z \"$V\" ]; then return 1; fi; return 0",
+                "( [ -n \"$V\" ] && echo ); return 0"
+            })
+    void skipsPutsAfterAHelperThatMayFail(String body) throws Exception {
+        assertThat(keys(read("log() { " + body + "; }\nset -e\nlog hello\netcdctl put a 1")))
+                .isEmpty();
+    }
+
     @Test
     void skipsEverythingAfterAnUnclosedQuote() throws Exception {
         var found = read("etcdctl put a 1\netcdctl put b 'cut\netcdctl put c 3\n");

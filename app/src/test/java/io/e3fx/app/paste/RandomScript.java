@@ -161,6 +161,8 @@ final class RandomScript {
         "cat <<EOF\n$(etcdctl put /a @TAG@)\nEOF",
         "cat <<EOF | sh\netcdctl put /a @TAG@\nEOF",
         "{\ncat <<EOF\netcdctl put /a @TAG@\nEOF\n} | sh",
+        "log() { @HELPER@; }\nlog",
+        "log() { @HELPER@; @HELPER@; }\nexport REJECTED=0; set -e\nlog",
         "IFS=/"
     };
 
@@ -174,6 +176,17 @@ final class RandomScript {
         "! etcdctl endpoint health",
         "[ $? -eq 0 ]",
         "[ $? -ne 0 ]"
+    };
+    private static final String[] HELPERS = {
+        "if @TEST@; then echo; fi",
+        "if @TEST@; then return 1; fi",
+        "@TEST@",
+        "@TEST@ && echo",
+        "@TEST@ && echo || true",
+        "@TEST@ || return",
+        "@TEST@ || return 0",
+        "( @TEST@ && echo )",
+        "return 0"
     };
     private static final String[] DIRECTORIES = {"/d", "/e", "/a"};
 
@@ -212,6 +225,7 @@ final class RandomScript {
                             case "@TAG@" -> "t" + ++tagCount + "t";
                             case "@DIR@" -> pick(DIRECTORIES);
                             case "@TEST@" -> pick(TESTS);
+                            case "@HELPER@" -> fill(pick(HELPERS));
                             case "@CHECK@" -> fill(pick(CHECKS));
                             default -> nested(() -> ":\n" + lines(random.nextInt(1, 3)));
                         }));

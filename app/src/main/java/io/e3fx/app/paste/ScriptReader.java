@@ -54,6 +54,9 @@ final class ScriptReader {
     /** Whether the lines are typed at the prompts of {@code etcdctl txn}, which runs only one of its branches. */
     private boolean isInTxn;
 
+    /** Whether the line runs a program that is not read, and so may write other keys. */
+    private boolean runsProgram;
+
     private boolean hasOthers;
     private int callEffects;
 
@@ -77,6 +80,7 @@ final class ScriptReader {
         writes.clear();
         lateKeys.clear();
         hasOthers = false;
+        runsProgram = false;
         String end = "";
         while (shell.hasNext() && !end.equals("\n")) {
             int start = shell.position();
@@ -89,6 +93,10 @@ final class ScriptReader {
                 List<Write> unread = Write.mentioned(shell.since(start), Reason.SYNTAX);
                 writes.addAll(unread.isEmpty() ? List.of(Write.skipped(false, List.of(), Reason.SYNTAX)) : unread);
             }
+        }
+        if (runsProgram && !writes.isEmpty() && writes.stream().allMatch(put -> put.outcome() instanceof Write.Stores)) {
+            // The line is not counted among those without a put.
+            writes.add(Write.skipped(false, List.of(), Reason.OTHER));
         }
         return new Found(List.copyOf(writes), List.copyOf(lateKeys), hasOthers);
     }
@@ -283,6 +291,7 @@ final class ScriptReader {
         for (CommandFinder.Nested script : inner.scripts()) {
             succeeds = nested(script, statement, found);
         }
+        runsProgram |= inner.commands().isEmpty() && inner.scripts().isEmpty() && flow.reach() != Reach.NEVER;
         if (inner.opensShell() && flow.reach() == Reach.ALWAYS) {
             context.input = Optional.empty();
             logins.addFirst(context);
@@ -329,6 +338,7 @@ final class ScriptReader {
             Found line = reader.line(shell);
             found.addAll(line.writes());
             lateKeys.addAll(line.lateKeys());
+            runsProgram |= reader.runsProgram;
         }
         callEffects += reader.callEffects;
         isInTxn |= reader.isInTxn;

@@ -47,6 +47,9 @@ class PastedPutsBashTest {
     private static final String RUN_ALL =
             "for s in *.sh; do \"$BASH\" \"$s\" 9>&1 >/dev/null 2>&1 </dev/null | cat >\"$s.log\"; done";
 
+    /** The key that another script writes, which the reader cannot see. */
+    private static final String UNSEEN = "/unseen";
+
     private static final Pattern LINES = Pattern.compile("lines? (\\d+)(?: to (\\d+))?");
 
     private record Call(boolean isHere, boolean isPut, String key, String value) {}
@@ -79,6 +82,7 @@ class PastedPutsBashTest {
         assertThat(Files.writeString(bin.resolve("etcdctl"), ETCDCTL).toFile().setExecutable(true))
                 .isTrue();
         Files.writeString(folder.resolve(".env"), "A=/g\nC=/b\n");
+        Files.writeString(folder.resolve("more"), "etcdctl put " + UNSEEN + " 1\n");
         ProcessBuilder builder = new ProcessBuilder(BASH.path(), "-c", RUN_ALL)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
@@ -110,7 +114,11 @@ class PastedPutsBashTest {
                 .isEqualTo(left.get(key)));
         List<String> skipped = parsed.losses().names().getOrDefault(Loss.PUT, List.of());
         for (Call call : calls) {
-            if (call.isPut() && !call.value().equals(offered.get(call.key()))) {
+            if (call.key().endsWith(UNSEEN)) {
+                softly.assertThat(parsed.losses().names().keySet())
+                        .as("the losses that prevent deletions with seed %d:%n%s", seed, script)
+                        .containsAnyOf(Loss.PUT, Loss.LINE, Loss.OTHER_LINE);
+            } else if (call.isPut() && !call.value().equals(offered.get(call.key()))) {
                 softly.assertThat(isListed(call, script, skipped))
                         .as("%s in %s with seed %d:%n%s", call, skipped, seed, script)
                         .isTrue();

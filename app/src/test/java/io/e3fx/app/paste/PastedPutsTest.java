@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.formats.FileContents;
 import io.e3fx.keyspace.formats.ImportSource;
 import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Loss;
+import io.e3fx.keyspace.formats.SourceDirectory;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -305,6 +311,28 @@ class PastedPutsTest {
     void skipsPutsAfterAHelperThatMayFail(String body) throws Exception {
         assertThat(keys(read("log() { " + body + "; }\nset -e\nlog hello\netcdctl put a 1")))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\n./seed-more.sh",
+                "\nsource lib.sh\nseed_more",
+                " && ./seed-more.sh",
+                "\nsh -c 'etcdctl put b 2\n./seed-more.sh'"
+            })
+    void keepsKeysThatAnotherProgramMayWriteFromDeletion(String rest) throws Exception {
+        assertThat(mayWriteOtherKeys("etcdctl put a 1")).isFalse();
+        assertThat(mayWriteOtherKeys("etcdctl put a 1" + rest)).isTrue();
+    }
+
+    private static boolean mayWriteOtherKeys(String script) throws InvalidFileException {
+        var found = read(script);
+        var contents = new FileContents(found.entries(), FileContents.Naming.WHOLE, found.losses(), List.of());
+        return new KeyNaming(false, '/')
+                .wanted(contents, SourceDirectory.NONE, Bytes.EMPTY, TreePath.ROOT, Instant.EPOCH)
+                .mayOmit()
+                .test(TreePath.of(Bytes.of("other"), '/'));
     }
 
     @Test

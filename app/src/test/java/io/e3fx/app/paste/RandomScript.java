@@ -163,6 +163,8 @@ final class RandomScript {
         "{\ncat <<EOF\netcdctl put /a @TAG@\nEOF\n} | sh",
         "log() { @HELPER@; }\nlog",
         "log() { @HELPER@; @HELPER@; }\nexport REJECTED=0; set -e\nlog",
+        "sh ./more",
+        "@PUT@; sh ./more",
         "IFS=/"
     };
 

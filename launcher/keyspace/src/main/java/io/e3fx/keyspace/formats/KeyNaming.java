@@ -87,8 +87,8 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
                 skipped.add(top);
             }
         }
-        if (losses.count(Loss.PUT) > 0 || losses.count(Loss.LINE) > 0) {
-            // A skipped command may write any key.
+        if (losses.count(Loss.PUT) > 0 || losses.count(Loss.LINE) > 0 || losses.count(Loss.OTHER_LINE) > 0) {
+            // A skipped command may write any key, and so may another program that the script runs.
             return _ -> true;
         }
         // If the file's names are relative to a directory "/a/", the file always omits the key "/a", which has no

@@ -86,7 +86,7 @@ public enum Loss {
     OTHER_ADDRESS,
     /** A command is for the other API. The only name of this loss is that API. */
     OTHER_API,
-    /** A line of a script is ignored, because it writes nothing. The name of this loss is its number. */
+    /** A line of a script is ignored, because it shows no write. The name of this loss is its number. */
     OTHER_LINE,
     /** The file has no keys. */
     NO_KEYS,

@@ -51,6 +51,9 @@ final class ScriptReader {
     /** The keys of the current list of statements, which a final ampersand would put in the background. */
     private final List<Keys> listKeys = new ArrayList<>();
 
+    /** Whether the shell has run text that is not read, and that may define functions. */
+    private boolean hasUnknownFunctions;
+
     /** Whether the lines are typed at the prompts of {@code etcdctl txn}, which runs only one of its branches. */
     private boolean isInTxn;
 
@@ -158,6 +161,7 @@ final class ScriptReader {
             // The text may run later.
             found.forEach(write -> lateKeys.addAll(write.keys()));
         }
+        hasUnknownFunctions |= program.matches("source|\\.|eval") && flow.reach() != Reach.NEVER;
         followExit(statement, command, found);
         if (!isAssignment) {
             ScriptVariables.changedBy(words, statement.input().orElse(new Word("")))
@@ -310,6 +314,9 @@ final class ScriptReader {
 
     /** Returns what a put or a delete does that has no {@code etcdctl} in front. */
     private Write withoutProgram(Write write) {
+        if (hasUnknownFunctions) {
+            return Write.skipped(write.isPut(), List.of(Keys.ALL), Reason.OWN);
+        }
         return isInTxn ? write.because(Reason.OTHER) : write;
     }
 

@@ -83,6 +83,7 @@ class PastedPutsBashTest {
                 .isTrue();
         Files.writeString(folder.resolve(".env"), "A=/g\nC=/b\n");
         Files.writeString(folder.resolve("more"), "etcdctl put " + UNSEEN + " 1\n");
+        Files.writeString(folder.resolve("lib"), "put() { etcdctl put \"/staging$1\" \"$2\"; }\n");
         ProcessBuilder builder = new ProcessBuilder(BASH.path(), "-c", RUN_ALL)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)

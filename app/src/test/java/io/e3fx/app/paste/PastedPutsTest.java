@@ -335,6 +335,22 @@ class PastedPutsTest {
                 .test(TreePath.of(Bytes.of("other"), '/'));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ". ./etcd-lib.sh",
+                "source lib.sh",
+                "eval \"$(cat lib.sh)\""
+            })
+    void skipsABarePutThatAnotherFileDefines(String line) throws Exception {
+        var found = read("etcdctl put /staging/db/host 1\n" + line + "\nput /db/host x\netcdctl put z 2");
+
+        assertThat(keys(found)).containsExactly("z=2");
+        assertThat(found.losses().names().get(Loss.PUT))
+                .hasSize(2)
+                .endsWith("line 3 (calls a function or alias of the script: put /db/host x)");
+    }
+
     @Test
     void skipsEverythingAfterAnUnclosedQuote() throws Exception {
         var found = read("etcdctl put a 1\netcdctl put b 'cut\netcdctl put c 3\n");

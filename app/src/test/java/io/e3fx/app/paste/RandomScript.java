@@ -165,6 +165,8 @@ final class RandomScript {
         "log() { @HELPER@; @HELPER@; }\nexport REJECTED=0; set -e\nlog",
         "sh ./more",
         "@PUT@; sh ./more",
+        ". ./lib\nput /a @TAG@",
+        "eval \"$(cat lib)\"\nput /a @TAG@",
         "IFS=/"
     };
 

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,7 @@ final class ScriptReader {
     private final ScriptVariables variables;
     private final Map<String, ScriptFunction> functions;
     private final Map<String, Word> aliases = new HashMap<>();
+    private final Set<String> readOnlyNames = new HashSet<>();
     private final Deque<Context> logins = new ArrayDeque<>();
     private final List<Write> writes = new ArrayList<>();
     private final List<Keys> lateKeys = new ArrayList<>();
@@ -184,15 +186,30 @@ final class ScriptReader {
             return false;
         }
         // An option may convert the value, and cmd's "set" takes the whole line as one.
+        List<String> options = words.stream()
+                .skip(1)
+                .filter(word -> !word.isAssignment())
+                .map(Word::text)
+                .toList();
         boolean isPlain = program.isEmpty()
                 || program.matches("export|readonly")
-                || (words.size() == 2 && !program.equals("local"));
+                || (program.equals("declare") && options.stream().allMatch(option -> option.matches("-[rxg]+")))
+                || (program.equals("set") && words.size() == 2);
+        boolean isReadOnly = program.equals("readonly") || options.stream().anyMatch(option -> option.matches("-.*r.*"));
         ScriptVariables.changedBy(assignments, new Word("")).forEach(this::forget);
         for (Word assignment : assignments) {
-            if (isPlain && flow.reach() == Reach.ALWAYS && !isPiped(statement)) {
+            String name = assignment.name().replace("+", "");
+            if (readOnlyNames.contains(name)) {
+                // The assignment fails, which ends some shells.
+                flow.exit(Reach.MAYBE);
+                forget(name);
+            } else if (isPlain && flow.reach() == Reach.ALWAYS && !isPiped(statement)) {
                 logins.getFirst().assign(assignment);
             } else {
-                forget(assignment.name().replace("+", ""));
+                forget(name);
+            }
+            if (isReadOnly && flow.function().isEmpty()) {
+                readOnlyNames.add(name);
             }
         }
         if (ScriptVariables.changesUnknownNames(words)) {

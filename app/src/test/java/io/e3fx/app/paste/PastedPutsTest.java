@@ -351,6 +351,25 @@ class PastedPutsTest {
                 .endsWith("line 3 (calls a function or alias of the script: put /db/host x)");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"-r", "-x", "-g", "-rx", "-g -r"})
+    void takesADeclaredVariable(String options) throws Exception {
+        assertThat(keys(read("etcdctl put a 1\ndeclare " + options + " P=/app\netcdctl put $P/b 2")))
+                .containsExactly("a=1", "/app/b=2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "declare -u P=a",
+                "declare -ri P=1+1",
+                "declare -r P=a\nP=b",
+                "readonly P=a\nexport P=b"
+            })
+    void skipsAVariableThatDoesNotGetTheValueAsWritten(String lines) throws Exception {
+        assertThat(keys(read(lines + "\netcdctl put k $P"))).isEmpty();
+    }
+
     @Test
     void skipsEverythingAfterAnUnclosedQuote() throws Exception {
         var found = read("etcdctl put a 1\netcdctl put b 'cut\netcdctl put c 3\n");

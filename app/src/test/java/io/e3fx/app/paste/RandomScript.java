@@ -167,6 +167,10 @@ final class RandomScript {
         "@PUT@; sh ./more",
         ". ./lib\nput /a @TAG@",
         "eval \"$(cat lib)\"\nput /a @TAG@",
+        "declare -x A=@DIR@",
+        "declare -r R=@DIR@\netcdctl put $R/1 @TAG@",
+        "declare -rx R=@DIR@\nR=@DIR@\netcdctl put $R/2 @TAG@",
+        "declare -i N=1+1",
         "IFS=/"
     };
 

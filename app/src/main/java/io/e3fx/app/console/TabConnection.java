@@ -1,7 +1,6 @@
 package io.e3fx.app.console;
 
 import com.google.protobuf.Message;
-import io.e3fx.app.page.WritePermissions.Target;
 import io.e3fx.app.paste.TabAddresses;
 import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.requests.CommandCalls;

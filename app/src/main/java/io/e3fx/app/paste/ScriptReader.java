@@ -99,7 +99,9 @@ final class ScriptReader {
                 writes.addAll(unread.isEmpty() ? List.of(Write.skipped(false, List.of(), Reason.SYNTAX)) : unread);
             }
         }
-        if (runsProgram && !writes.isEmpty() && writes.stream().allMatch(put -> put.outcome() instanceof Write.Stores)) {
+        if (runsProgram
+                && !writes.isEmpty()
+                && writes.stream().allMatch(put -> put.outcome() instanceof Write.Stores)) {
             // The line is not counted among those without a put.
             writes.add(Write.skipped(false, List.of(), Reason.OTHER));
         }
@@ -195,7 +197,8 @@ final class ScriptReader {
                 || program.matches("export|readonly")
                 || (program.equals("declare") && options.stream().allMatch(option -> option.matches("-[rxg]+")))
                 || (program.equals("set") && words.size() == 2);
-        boolean isReadOnly = program.equals("readonly") || options.stream().anyMatch(option -> option.matches("-.*r.*"));
+        boolean isReadOnly =
+                program.equals("readonly") || options.stream().anyMatch(option -> option.matches("-.*r.*"));
         ScriptVariables.changedBy(assignments, new Word("")).forEach(this::forget);
         for (Word assignment : assignments) {
             String name = assignment.name().replace("+", "");

@@ -231,12 +231,7 @@ class PastedPutsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "etcdctl txn --interactive",
-                "txn -i",
-                "ssh n1 'etcdctl txn -i'"
-            })
+    @ValueSource(strings = {"etcdctl txn --interactive", "txn -i", "ssh n1 'etcdctl txn -i'"})
     void skipsTheTypedBranchesOfATransaction(String txn) throws Exception {
         var found = read("put a 1\nput user1 bad\n" + txn + """
 
@@ -260,11 +255,7 @@ class PastedPutsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "%s",
-                "if true; then\n%s\nfi"
-            })
+    @ValueSource(strings = {"%s", "if true; then\n%s\nfi"})
     void ignoresAPrintedHint(String block) throws Exception {
         String hint = "cat <<EOF\nTo clean up: etcdctl del --prefix /app\nUsage: etcdctl put <key> <value>\nEOF";
         var found = read("etcdctl put /app/a 1\n" + block.formatted(hint));
@@ -336,12 +327,7 @@ class PastedPutsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                ". ./etcd-lib.sh",
-                "source lib.sh",
-                "eval \"$(cat lib.sh)\""
-            })
+    @ValueSource(strings = {". ./etcd-lib.sh", "source lib.sh", "eval \"$(cat lib.sh)\""})
     void skipsABarePutThatAnotherFileDefines(String line) throws Exception {
         var found = read("etcdctl put /staging/db/host 1\n" + line + "\nput /db/host x\netcdctl put z 2");
 
@@ -359,13 +345,7 @@ class PastedPutsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "declare -u P=a",
-                "declare -ri P=1+1",
-                "declare -r P=a\nP=b",
-                "readonly P=a\nexport P=b"
-            })
+    @ValueSource(strings = {"declare -u P=a", "declare -ri P=1+1", "declare -r P=a\nP=b", "readonly P=a\nexport P=b"})
     void skipsAVariableThatDoesNotGetTheValueAsWritten(String lines) throws Exception {
         assertThat(keys(read(lines + "\netcdctl put k $P"))).isEmpty();
     }

@@ -20,6 +20,10 @@ public final class JsonEscapes {
     private static final int ESCAPE_CHARS = 6;
     private static final Pattern UPPER_CASE = Pattern.compile("\\\\u\\d{0,3}[A-F]");
 
+    /** Whitespace and comments, and then a container or a string. */
+    private static final Pattern JSON_START =
+            Pattern.compile("(?:[\\x00- \\uFEFF]++|(?://|#)[^\\n]*+|/\\*(?s:.*?)\\*/){0,1000}+[{\\[\"]");
+
     private final HexFormat digits;
     private final List<String> stored;
     private final List<String> shown;
@@ -60,13 +64,7 @@ public final class JsonEscapes {
     }
 
     private static boolean startsLikeJson(String text) {
-        for (int at = 0; at < text.length(); at++) {
-            char c = text.charAt(at);
-            if (c > ' ' && c != '\uFEFF') {
-                return "{[\"".indexOf(c) >= 0;
-            }
-        }
-        return false;
+        return JSON_START.matcher(text).lookingAt();
     }
 
     /** Returns JSON with characters in place of their escapes, and any other text as it is. */
@@ -88,7 +86,7 @@ public final class JsonEscapes {
     public String store(String edited) {
         List<Range> strings = JsonStrings.in(edited);
         List<String> typed = contents(edited, strings);
-        // Text above the JSON, such as a comment, does not make it another value.
+        // A stray character before the JSON does not make it another value.
         boolean isReplaced = !startsLikeJson(edited) && Collections.disjoint(Set.copyOf(shown), typed);
         if (isReplaced) {
             return edited;

@@ -64,6 +64,12 @@ class JsonEscapesTest {
     }
 
     @Test
+    void jsonBelowACommentIsReadable() {
+        assertThat(JsonEscapes.readable("// a\r\n# b\n/* c\n */\n[\"\\u4e0a\"]"))
+                .endsWith("*/\n[\"上\"]");
+    }
+
+    @Test
     void diffShowsEscapesOnlyIfNothingElseDiffers() {
         assertThat(new DiffTexts("[\"\\u4e0a\"]", "[]").readable().before()).isEqualTo("[\"上\"]");
         assertThat(new DiffTexts("[\"\\u4e0a\"]", "[\"上\"]").readable().before())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
+import io.e3fx.app.local.experiments.ExperimentsTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.FxExtension;
@@ -12,6 +13,7 @@ import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
@@ -62,6 +64,26 @@ class LocalControlsTest extends KitWindow {
         driver.click("#stop-local");
         cancelProductionQuestion();
         assertThat(cluster.members()).allMatch(TestMember::isRunning);
+    }
+
+    @Test
+    void logListsSharingAndAnExperimentThatDidNotStart() {
+        // The kit's cluster has no folder, which an experiment needs.
+        startCluster();
+        driver.choose(ExperimentsTool.OPEN);
+        driver.click("#experiment-action");
+        driver.choose(AppCommand.SHARE_LOCAL);
+        driver.click("#dialog-action");
+        driver.advance(Duration.ofSeconds(10));
+        List.copyOf(driver.dialogs()).forEach(driver::cancel);
+
+        driver.choose(AppCommand.KEYS_PAGE);
+        driver.click("My changes");
+        driver.click("Log");
+        driver.click("#changeLog-copy");
+
+        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .contains("Kill the leader  Failed", "Control local cluster  Share");
     }
 
     private void cancelProductionQuestion() {

@@ -23,6 +23,7 @@ import io.e3fx.text.Sizes;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -74,7 +75,7 @@ public record SettingsDialogs(
             }
             checking.run(
                     () -> check(input, before.firstPort()),
-                    store -> cluster.configure(store, done),
+                    store -> configure("Settings", store, done),
                     problem -> done.accept(Optional.of(problem)));
         });
     }
@@ -120,22 +121,34 @@ public record SettingsDialogs(
         if (cluster.isSetToShare()) {
             new SharedAddress(cluster, host, texts).show();
         } else {
-            changeAccess("shareCluster", ShareField.effect(OperatingSystem.current(), texts), ClusterSpec.ANY.shared());
+            changeAccess(
+                    "shareCluster",
+                    "Share",
+                    ShareField.effect(OperatingSystem.current(), texts),
+                    ClusterSpec.ANY.shared());
         }
     }
 
     public void stopSharing() {
         boolean hasAuth = cluster.state().settings().security().auth();
-        changeAccess("unshareCluster", hasAuth ? texts.get("share.keepsAuth") : "", ClusterSpec.ANY.unshared());
+        changeAccess(
+                "unshareCluster",
+                "Stop sharing",
+                hasAuth ? texts.get("share.keepsAuth") : "",
+                ClusterSpec.ANY.unshared());
     }
 
-    private void changeAccess(String name, String effect, ClusterSpec access) {
+    private void changeAccess(String name, String command, String effect, ClusterSpec access) {
         KnownCluster known = new KnownCluster(cluster.folder());
         Form form = new Form(host.window(), Icon.CONNECT, texts, name, cluster.name())
                 .paragraph(effect)
                 .withoutDefaultButton()
                 .focusingCancel();
-        offeringRestart(form, name).submit(done -> cluster.configure(() -> known.configureAccess(access), done));
+        offeringRestart(form, name).submit(done -> configure(command, () -> known.configureAccess(access), done));
+    }
+
+    private void configure(String command, LocalStatePoll.Change store, Consumer<Optional<String>> done) {
+        cluster.configure(store, cluster.log().begin(command).andThen(done));
     }
 
     private Form offeringRestart(Form form, String name) {

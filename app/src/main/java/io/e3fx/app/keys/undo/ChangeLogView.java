@@ -2,6 +2,7 @@ package io.e3fx.app.keys.undo;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeLogs;
 import io.e3fx.app.session.changes.LoggedChange;
 import io.e3fx.app.ui.Controls;
@@ -17,6 +18,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
@@ -37,6 +39,10 @@ final class ChangeLogView extends BorderPane {
 
     /** The reader of a ticket may be in another time zone. */
     private static final DateTimeFormatter COPIED_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xxx");
+
+    /** What can reach both keyspaces of a local cluster, whichever is shown. */
+    private static final Set<ChangeKind> IN_BOTH_APIS =
+            Set.of(ChangeKind.ENABLE_AUTH, ChangeKind.DISABLE_AUTH, ChangeKind.SET_PASSWORD, ChangeKind.LOCAL_COMMAND);
 
     private enum Period {
         TODAY,
@@ -134,7 +140,8 @@ final class ChangeLogView extends BorderPane {
 
     private String action(LoggedChange change) {
         String action = ui.text("kind." + change.kind());
-        return change.isV2() ? ui.text("inV2", action) : action;
+        boolean mayCoverBoth = page.cluster().localCluster().isPresent() && IN_BOTH_APIS.contains(change.kind());
+        return change.isV2() && !mayCoverBoth ? ui.text("inV2", action) : action;
     }
 
     private String outcome(LoggedChange change) {

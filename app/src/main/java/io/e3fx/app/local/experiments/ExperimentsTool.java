@@ -15,7 +15,6 @@ import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.changes.ChangeKind;
-import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Nodes;
@@ -135,12 +134,7 @@ public final class ExperimentsTool implements Tool {
             return;
         }
         Experiment experiment = experiments.selectedProperty().get();
-        Runnable start = () -> {
-            page.gate()
-                    .log(ChangeKind.LOCAL_COMMAND, texts.name(experiment))
-                    .accept(ChangeResult.of(ChangeResult.Outcome.SENT));
-            experiments.start();
-        };
+        Runnable start = () -> experiments.start(page.gate().log(ChangeKind.LOCAL_COMMAND, texts.name(experiment)));
         if (experiment != Experiment.WIPE_AND_REJOIN) {
             page.gate().confirm(Impact.BULK, texts.name(experiment), start);
             return;

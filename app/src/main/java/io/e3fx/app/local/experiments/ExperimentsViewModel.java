@@ -1,14 +1,17 @@
 package io.e3fx.app.local.experiments;
 
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.ui.Background;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.experiment.Experiment;
 import io.e3fx.launcher.experiment.ExperimentRun;
+import io.e3fx.launcher.experiment.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -79,8 +82,8 @@ public final class ExperimentsViewModel {
         }
     }
 
-    /** Runs the selected experiment, unless one is running. */
-    void start() {
+    /** Runs the selected experiment, unless one is running. {@code logged} receives the result for the log of changes. */
+    void start(Consumer<ChangeResult> logged) {
         if (run.isPresent()) {
             return;
         }
@@ -100,14 +103,25 @@ public final class ExperimentsViewModel {
                 outcome -> {
                     run = Optional.empty();
                     reports.computeIfPresent(experiment, (_, report) -> report.ended(outcome));
+                    logged.accept(ChangeResult.of(forLog(outcome)));
                     phase.set(Phase.IDLE);
                 },
                 _ -> {
                     // Show no report, because each outcome states whether the faults were healed.
                     run = Optional.empty();
                     reports.remove(experiment);
+                    logged.accept(ChangeResult.of(ChangeResult.Outcome.UNKNOWN));
                     phase.set(Phase.IDLE);
                 });
+    }
+
+    private static ChangeResult.Outcome forLog(Outcome outcome) {
+        return switch (outcome) {
+            case Outcome.Completed _ -> ChangeResult.Outcome.APPLIED;
+            case Outcome.Cancelled _, Outcome.ClusterStopped _ -> ChangeResult.Outcome.PARTIAL;
+            case Outcome.Failed _, Outcome.NotHealed _ -> ChangeResult.Outcome.FAILED;
+            case Outcome.Rejected _ -> ChangeResult.Outcome.UNCHANGED;
+        };
     }
 
     /** Cancels the running experiment, if any. The experiment then removes the faults that it injected. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
+import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
@@ -121,6 +122,23 @@ class FinishingTasksTest extends EditorWindow {
         assertThat(values(production)).isEqualTo(Map.of("/app/db", "{\"host\":\"prod\",\"pool\":20}"));
         assertThat(production.entry("/app/db").orElseThrow().version()).isEqualTo(1);
         assertThat(get("/app/db")).contains("staging");
+    }
+
+    @Test
+    void copiedLogCountsTheOnlyKeyOfAnImport() throws Exception {
+        Path file = Files.writeString(home.resolve("keys.properties"), "/app/a=1\n");
+        connect();
+        driver.choose(AppCommand.IMPORT);
+        driver.type(file + "\n");
+        driver.expect("the preview", () -> driver.shows("Create 1 key"));
+        driver.click("#dialog-action");
+
+        driver.click("My changes");
+        driver.click("Log");
+        driver.click("#changeLog-copy");
+
+        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .contains("  1 key  Applied");
     }
 
     @Test

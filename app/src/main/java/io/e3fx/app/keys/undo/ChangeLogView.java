@@ -44,6 +44,10 @@ final class ChangeLogView extends BorderPane {
     private static final Set<ChangeKind> IN_BOTH_APIS =
             Set.of(ChangeKind.ENABLE_AUTH, ChangeKind.DISABLE_AUTH, ChangeKind.SET_PASSWORD, ChangeKind.LOCAL_COMMAND);
 
+    /** What may change only a part of the directory that it names. */
+    private static final Set<ChangeKind> OF_SELECTED_ROWS =
+            Set.of(ChangeKind.COMPARE, ChangeKind.IMPORT, ChangeKind.RESTORE, ChangeKind.UNDO, ChangeKind.REDO);
+
     private enum Period {
         TODAY,
         ALL
@@ -120,12 +124,13 @@ final class ChangeLogView extends BorderPane {
     }
 
     private String line(LoggedChange change) {
+        boolean needsCount = change.keyCount() > (OF_SELECTED_ROWS.contains(change.kind()) ? 0 : 1);
         return Stream.of(
                         time(change, COPIED_TIME),
                         change.user(),
                         action(change),
                         change.subject(),
-                        change.keyCount() > 1 ? ui.text("keys", change.keyCount()) : "",
+                        needsCount ? ui.text("keys", change.keyCount()) : "",
                         outcome(change),
                         change.revision() == 0
                                 ? ""

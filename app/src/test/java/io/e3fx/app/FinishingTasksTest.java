@@ -202,6 +202,7 @@ class FinishingTasksTest extends EditorWindow {
         assertThat(top("#plan-OVERWRITE"))
                 .as("the choice that decides whether the edit is written")
                 .isLessThan(top("#preview-value"));
+        assertThat(top("#plan-leased")).isLessThan(top("#preview-value"));
         driver.click("#plan-OVERWRITE");
         assertThat(driver.shows("Update 1 key")).isFalse();
         driver.click("#plan-leased");

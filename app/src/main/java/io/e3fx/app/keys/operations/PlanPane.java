@@ -83,7 +83,7 @@ final class PlanPane extends VBox implements AutoCloseable {
         PagedList<KeyCheckList.Line> lines = new PagedList<>(context.background(), rows.size(), i -> line(rows, i));
         KeyCheckList list = new KeyCheckList("plan", lines, cleared, texts);
         value = new PreviewValue(edits, context);
-        getChildren().addAll(summary, list, conflicts, value, warnings);
+        getChildren().addAll(summary, list, conflicts, warnings);
         for (OnExisting choice : OnExisting.values()) {
             RadioButton button = new RadioButton(texts.get("plan." + choice));
             button.setId("plan-" + choice);
@@ -93,7 +93,8 @@ final class PlanPane extends VBox implements AutoCloseable {
             conflicts.getChildren().add(button);
         }
         addWarnings(isFiles);
-        getChildren().add(atomicity);
+        // On a short screen, whatever follows the value is out of view.
+        getChildren().addAll(value, atomicity);
         showValues(list, rows, context.background());
         resources.add(edits.editsProperty().subscribe((_, now) -> {
             Plan before = edited.plan();

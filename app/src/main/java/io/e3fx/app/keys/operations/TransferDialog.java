@@ -386,6 +386,9 @@ final class TransferDialog extends RequestDialog {
         if (plan.kind() != Plan.Kind.MOVE || plan.count(PlanItem.TargetState.TAKEN) > 0) {
             widen();
         }
+        if (request.command() == Command.COPY_TO) {
+            hideHead();
+        }
         shown.getChildren().setAll(pane);
         // Another destination needs a new plan, in which the source's values would replace the edited ones.
         var _ = pane.hasEdits().subscribe((_, hasEdits) -> destination.setDisable(hasEdits));

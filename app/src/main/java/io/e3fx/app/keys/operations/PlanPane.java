@@ -115,7 +115,9 @@ final class PlanPane extends VBox implements AutoCloseable {
             replacedChoice = Optional.empty();
         } else if (onExisting() != OnExisting.OVERWRITE) {
             replacedChoice = Optional.of(choices.getSelectedToggle());
-            choices.selectToggle(choices.getToggles().get(OnExisting.OVERWRITE.ordinal()));
+            choices.getToggles().stream()
+                    .filter(choice -> choice.getUserData() == OnExisting.OVERWRITE)
+                    .forEach(choices::selectToggle);
         }
     }
 

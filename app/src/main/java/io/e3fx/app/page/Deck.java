@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
@@ -20,15 +22,15 @@ public final class Deck {
     private final ToggleGroup group = new ToggleGroup();
     private final Map<String, ToggleButton> buttons = new LinkedHashMap<>();
     private final Map<String, Node> contents = new LinkedHashMap<>();
-    private String shown = "";
+    private final ReadOnlyStringWrapper shown = new ReadOnlyStringWrapper("");
 
     /** Creates a deck that adds its buttons to {@code bar} and passes the selected node to {@code show}. */
     public Deck(Pane bar, Consumer<Node> show) {
         this.bar = bar;
         group.selectedToggleProperty().subscribe(selected -> {
-            if (selected != null && !shown.equals(selected.getUserData())) {
-                shown = (String) selected.getUserData();
-                show.accept(contents.get(shown));
+            if (selected != null && selected.getUserData() instanceof String id && !id.equals(shown.get())) {
+                show.accept(contents.get(id));
+                shown.set(id);
             }
         });
     }
@@ -51,7 +53,7 @@ public final class Deck {
     /** Shows or hides a button. If its node is shown when it is hidden, the first node takes its place. */
     void setOffered(String id, boolean isOffered) {
         Nodes.show(Objects.requireNonNull(buttons.get(id)), isOffered);
-        if (!isOffered && shown.equals(id)) {
+        if (!isOffered && shown.get().equals(id)) {
             show(buttons.keySet().iterator().next());
         }
     }
@@ -68,9 +70,9 @@ public final class Deck {
         }
     }
 
-    /** The ID of the shown node; empty until one is added. */
-    String shown() {
-        return shown;
+    /** The ID of the shown node; empty until one is added. It changes after the nodes have been swapped. */
+    ReadOnlyStringProperty shown() {
+        return shown.getReadOnlyProperty();
     }
 
     /** Focuses the selected button. */

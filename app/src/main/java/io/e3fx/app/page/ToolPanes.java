@@ -199,13 +199,21 @@ public final class ToolPanes extends BorderPane {
     }
 
     public boolean showsKeys() {
-        return pages.shown().equals(KEYS);
+        return pages.shown().get().equals(KEYS);
+    }
+
+    /**
+     * Whether the Keys page is shown. Do not derive this from a node's parent or scene: a control that changes while
+     * JavaFX detaches its page leaves that page unstyled.
+     */
+    public ObservableValue<Boolean> keysShown() {
+        return pages.shown().isEqualTo(KEYS);
     }
 
     /** Selects the same page and section as {@code other}, if they exist here. */
     public void showSameAs(ToolPanes other) {
-        sections.show(other.sections.shown());
-        pages.show(other.pages.shown());
+        sections.show(other.sections.shown().get());
+        pages.show(other.pages.shown().get());
     }
 
     /** Focuses the current page's button in the navigation rail. */

@@ -208,13 +208,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         TypeAhead typeAhead = new TypeAhead(page, center.editor(), search);
         register(host, typeAhead);
         CommandRules rules = new CommandRules(
-                page,
-                cluster,
-                commands,
-                permissions,
-                host.liveTabCountProperty(),
-                panes.drawer().parentProperty().isNotNull(),
-                typeAhead);
+                page, cluster, commands, permissions, host.liveTabCountProperty(), panes.keysShown(), typeAhead);
         commands.setRules(rules::apply);
 
         cluster.session().snapshotSummary().ifPresent(snapshot -> registerSnapshot(snapshot, host));

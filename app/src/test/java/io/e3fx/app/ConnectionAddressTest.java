@@ -8,6 +8,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.testkit.MemberFlags;
@@ -17,6 +18,8 @@ import java.time.Duration;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What an address means: another cluster behind it, another spelling of it, or a missing port. */
 class ConnectionAddressTest extends KitWindow {
@@ -159,6 +162,37 @@ class ConnectionAddressTest extends KitWindow {
                         "INFO reconnected tab=2",
                         "INFO keychain_read_failed")
                 .doesNotContain("staging", "127.0.0.1", "ERROR id");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "1, true", "2, false"})
+    void knownOtherClusterGetsNoPasswordOnAnyProtocol(int members, boolean opensClients) {
+        cluster = kit.cluster(members);
+        put("/limit", "ten");
+        cluster.enableAuth();
+        open(access(ApiVersion.V3).withCredentials(TestCluster.ROOT, Accounts.UNKNOWN));
+        if (opensClients) {
+            driver.open("clients");
+        }
+        driver.advance(Duration.ofSeconds(5));
+        // Without v2, no HTTP response reveals the ID.
+        TestCluster other = kit.cluster(members, MemberFlags.DEFAULT.withoutV2());
+        other.enableAuth();
+        for (int i = 0; i < members; i++) {
+            cluster.members().get(i).kill();
+            other.members().get(i).listenAt(cluster.endpoints().get(i));
+        }
+        driver.advance(Duration.ofSeconds(3));
+        driver.expect("the warning", () -> driver.shows(SWITCH));
+        other.traffic().takeRequests();
+
+        // This revokes any token, so a client that has signed in would do so again.
+        other.changePassword("root", "live");
+        driver.advance(Duration.ofMinutes(2));
+
+        assertThat(other.traffic().takeRequests())
+                .isNotEmpty()
+                .noneMatch(request -> request.login().isPresent());
     }
 
     @Test

@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.e3fx.app.ConnectionOracle.Entry;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.client.ApiVersion;
 import io.e3fx.messages.AuthenticateRequest;
 import io.e3fx.testkit.MemberFlags;
+import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -471,13 +473,20 @@ class ConnectionModelTest extends KitWindow {
         user.main().tabs().stream()
                 .filter(tab -> !tab.equals(own) && oracle.leadsTo(tab, entry.site()))
                 .forEach(this::close);
-        TestCluster stranger = kit.cluster(2);
+        // Without v2, only gRPC reveals the ID.
+        boolean hasV2 = driver.isLive(ApiVersion.V2);
+        TestCluster stranger = kit.cluster(2, hasV2 ? MemberFlags.DEFAULT : MemberFlags.DEFAULT.withoutV2());
         stranger.put(ModelSite.KEY, "ten");
-        stranger.http("PUT", "/v2/keys" + ModelSite.KEY + "?value=ten", "");
-        stranger.putV2(ModelSite.KEY, "ten");
+        if (hasV2) {
+            stranger.putV2(ModelSite.KEY, "ten");
+        }
+        List<SentRequest> requests = new ArrayList<>();
         entry.site().replaceWith(stranger, () -> {
             user.pause();
             user.respondAndCheck();
+            driver.expect("the other cluster", () -> driver.shows("Switch to that cluster"));
+            requests.addAll(stranger.traffic().takeRequests());
+            user.pause();
             run(user.pick(List.of(
                     new Step("  switch the keyspace", 1, this::switchKeyspace),
                     new Step("  restart", 1, this::restartApp),
@@ -487,7 +496,13 @@ class ConnectionModelTest extends KitWindow {
                     }))));
             saveInTabsOf(List.of(entry.site()));
         });
-        assertThat(stranger.traffic().takeRequests())
+        List<SentRequest> sinceKnown = stranger.traffic().takeRequests();
+        assertThat(sinceKnown)
+                .filteredOn(request -> request.login().isPresent())
+                .as("passwords, on any protocol, to a cluster that is known to be another")
+                .isEmpty();
+        requests.addAll(sinceKnown);
+        assertThat(requests)
                 .filteredOn(
                         request -> request.isWrite() || request.message().orElse(null) instanceof AuthenticateRequest)
                 .as("writes and v3 logins to the other cluster")

@@ -8,6 +8,7 @@ import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.session.requests.RequestLog;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.UnexpectedReplyException;
@@ -41,6 +42,7 @@ public final class Keyspaces implements AutoCloseable {
     private final Map<ApiVersion, Opened> opened = new ConcurrentHashMap<>();
     private final Map<ApiVersion, Thread> counters = new EnumMap<>(ApiVersion.class);
     private final Set<ApiVersion> disabled = ConcurrentHashMap.newKeySet();
+    private final PasswordGuard.Sightings seen = new PasswordGuard.Sightings();
     private volatile ApiVersion shown = ApiVersion.V3;
     private KeyCounts counts = KeyCounts.NONE;
     private boolean isClosed;
@@ -151,7 +153,8 @@ public final class Keyspaces implements AutoCloseable {
     private void count(ConnectionSettings access) {
         ApiVersion api = access.api();
         RequestLog log = new RequestLog(LoggedRequest.Origin.POLL, clock, this::log);
-        try (ClusterClient client = Clients.open(access, access.options().withListener(log))) {
+        try (ClusterClient client =
+                Clients.open(access, access.options(access.newIdentity(seen)).withListener(log))) {
             KeyCounter counter = new KeyCounter(client, access.start(), clock);
             useEndpoints(client);
             // Only a response proves that the cluster serves this API. A failure after this one is an outage.
@@ -230,7 +233,7 @@ public final class Keyspaces implements AutoCloseable {
                 feed.accept(update);
                 observe(update);
             };
-            this.session = new Session(access, observed, members, requests, this::share);
+            this.session = new Session(access, observed, members, requests, this::share, seen);
         }
 
         private void observe(WatchUpdate update) {

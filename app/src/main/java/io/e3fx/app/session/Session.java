@@ -32,6 +32,7 @@ import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
@@ -114,7 +115,7 @@ public final class Session implements KeyspaceSession, RawRequests {
             Consumer<? super WatchUpdate> feed,
             Consumer<? super MemberPoll> members,
             Consumer<? super LoggedRequest> requests) {
-        this(access, feed, members, requests, _ -> {});
+        this(access, feed, members, requests, _ -> {}, new PasswordGuard.Sightings());
     }
 
     /** Creates a session that also reports the state of each endpoint after every member poll. */
@@ -123,10 +124,11 @@ public final class Session implements KeyspaceSession, RawRequests {
             Consumer<? super WatchUpdate> feed,
             Consumer<? super MemberPoll> members,
             Consumer<? super LoggedRequest> requests,
-            Consumer<Map<Endpoint, ObservedState>> observedStates) {
+            Consumer<Map<Endpoint, ObservedState>> observedStates,
+            PasswordGuard.Sightings seen) {
         Scheduler clock = access.scheduler();
         this.access = access;
-        this.cluster = access.newIdentity();
+        this.cluster = access.newIdentity(seen);
         this.writeRule = new ConnectionWriteRule(access.initialWriteState());
         ClientOptions options = access.options(cluster).withWriteRule(writeRule);
         RequestLog actions = new RequestLog(LoggedRequest.Origin.ACTION, clock, requests);
@@ -147,9 +149,11 @@ public final class Session implements KeyspaceSession, RawRequests {
         // Until the user has chosen one, the survey must log in to find out whether the addresses lead to several
         // clusters.
         boolean maySplit = access.expectedId().isEmpty() && access.endpoints().size() > 1;
+        PasswordGuard guard = cluster.passwordGuard();
         this.probeClient = Clients.open(
                 access,
-                (maySplit ? access.optionsForAnyCluster() : optionsForAnyCluster())
+                access.optionsForAnyCluster()
+                        .withPasswordGuard(maySplit ? guard.onceAnAddressChanges() : guard)
                         .withWriteRule(writeRule)
                         .withLimits(AddressSurveyor.LIMITS)
                         .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));

@@ -34,7 +34,7 @@ public final class ClusterIdentity {
     public record Rollback(long fromIndex, long toIndex) {}
 
     private final MemberVersions versions = new MemberVersions();
-    private final PasswordGuard passwordGuard = new PasswordGuard(this::pinnedId);
+    private final PasswordGuard passwordGuard;
     private final String directory;
     private final Scheduler clock;
     private final Optional<String> expectedId;
@@ -52,11 +52,13 @@ public final class ClusterIdentity {
      *     directory, because the user may have no access to the root.
      */
     public ClusterIdentity(String directory, Scheduler clock) {
-        this(directory, clock, Optional.empty());
+        this(directory, clock, Optional.empty(), new PasswordGuard.Sightings());
     }
 
     /** Creates an identity that is pinned from the start if {@code expectedId} is present. */
-    public ClusterIdentity(String directory, Scheduler clock, Optional<String> expectedId) {
+    public ClusterIdentity(
+            String directory, Scheduler clock, Optional<String> expectedId, PasswordGuard.Sightings seen) {
+        this.passwordGuard = new PasswordGuard(this::pinnedId, seen);
         this.expectedId = expectedId;
         this.clock = clock;
         this.directory = directory;
@@ -152,7 +154,7 @@ public final class ClusterIdentity {
     public synchronized void recordResponse(
             Endpoint member, Optional<String> reportedId, OptionalLong index, long minIndex)
             throws OtherClusterException {
-        passwordGuard.check(reportedId);
+        passwordGuard.check(member, reportedId);
         if (index.isPresent() && index.getAsLong() < minIndex) {
             rollbacks.putIfAbsent(member, new Rollback(minIndex, index.getAsLong()));
             verifiedNanos.remove(member);

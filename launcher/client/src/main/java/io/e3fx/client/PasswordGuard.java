@@ -9,19 +9,32 @@ import java.util.function.Supplier;
 
 /**
  * Keeps a connection's password from a cluster with another ID. A client asks for the ID without a login, and has it
- * checked here, before it sends the password. This prevents mistakes, such as a port that is forwarded elsewhere. It
- * does not authenticate the server. Thread-safe; shared by all clients of a connection.
+ * checked here, before it sends the password. What one protocol reveals about an address also holds for the other. This
+ * prevents mistakes, such as a port that is forwarded elsewhere. It does not authenticate the server. Thread-safe.
  */
 public final class PasswordGuard {
 
     /** Lets any cluster have the password. */
-    public static final PasswordGuard NONE = new PasswordGuard(Optional::empty);
+    public static final PasswordGuard NONE = new PasswordGuard(Optional::empty, new Sightings());
+
+    /** What has responded at each address. All clients of a connection share it, whichever API they use. */
+    public static final class Sightings {
+        private final Map<Endpoint, String> clusterIds = new ConcurrentHashMap<>();
+        private final Map<Endpoint, Boolean> httpRecipients = new ConcurrentHashMap<>();
+        private volatile boolean hasChanged;
+    }
 
     private final Supplier<Optional<String>> clusterId;
-    private final Map<Endpoint, Boolean> httpRecipients = new ConcurrentHashMap<>();
+    private final Sightings seen;
 
-    PasswordGuard(Supplier<Optional<String>> clusterId) {
+    PasswordGuard(Supplier<Optional<String>> clusterId, Sightings seen) {
         this.clusterId = clusterId;
+        this.seen = seen;
+    }
+
+    /** Returns a guard that allows any cluster until one takes another's place at an address. */
+    public PasswordGuard onceAnAddressChanges() {
+        return new PasswordGuard(() -> clusterId.get().filter(_ -> seen.hasChanged), seen);
     }
 
     /** Whether it is known which cluster the password is for. */
@@ -29,37 +42,52 @@ public final class PasswordGuard {
         return clusterId.get().isPresent();
     }
 
-    /** Whether a server with this ID may have the password. One that reveals no ID may. */
-    public boolean allows(Optional<String> reportedId) {
-        Optional<String> expected = clusterId.get();
-        return reportedId.isEmpty() || expected.isEmpty() || reportedId.equals(expected);
+    /** Whether the last ID that was seen at the address is another cluster's. */
+    public boolean isOtherCluster(Endpoint endpoint) {
+        String lastId = seen.clusterIds.get(endpoint.toAnyMember());
+        return lastId != null
+                && clusterId.get().filter(id -> !id.equals(lastId)).isPresent();
+    }
+
+    /** Records the ID in a response. One without an ID changes nothing. */
+    public void record(Endpoint endpoint, Optional<String> reportedId) {
+        reportedId.ifPresent(id -> {
+            String before = seen.clusterIds.put(endpoint.toAnyMember(), id);
+            if (before != null && !before.equals(id)) {
+                seen.hasChanged = true;
+                // The other addresses have probably changed too.
+                seen.httpRecipients.clear();
+            }
+        });
     }
 
     /**
-     * Checks the ID that a server has reported.
+     * Records and checks the ID in a response. A server that has never revealed one may have the password.
      *
      * @throws OtherClusterException if the password must not be sent
      */
-    public void check(Optional<String> reportedId) throws OtherClusterException {
-        if (!allows(reportedId)) {
+    public void check(Endpoint endpoint, Optional<String> reportedId) throws OtherClusterException {
+        record(endpoint, reportedId);
+        Optional<String> found = reportedId.or(() -> Optional.ofNullable(seen.clusterIds.get(endpoint.toAnyMember())));
+        Optional<String> expected = clusterId.get();
+        if (found.isPresent() && expected.isPresent() && !found.equals(expected)) {
             throw new OtherClusterException(
                     FailureCause.CLUSTER_ID_MISMATCH,
-                    "cluster ID mismatch: got " + reportedId.orElseThrow() + ", expected "
-                            + clusterId.get().orElseThrow());
+                    "cluster ID mismatch: got " + found.get() + ", expected " + expected.get());
         }
     }
 
-    /** Whether HTTP requests to the endpoint, each of which would have the password, get it; empty until it is checked. */
+    /** Whether HTTP requests to the endpoint, each of which would have the password, get it; empty if it must be checked. */
     public Optional<Boolean> isHttpRecipient(Endpoint endpoint) {
-        return Optional.ofNullable(httpRecipients.get(endpoint));
+        return Optional.ofNullable(seen.httpRecipients.get(endpoint)).filter(_ -> !isOtherCluster(endpoint));
     }
 
     public void checkedHttp(Endpoint endpoint, boolean isRecipient) {
-        httpRecipients.put(endpoint, isRecipient);
+        seen.httpRecipients.put(endpoint, isRecipient);
     }
 
     /** Records that another server may have taken the endpoint's place, so it must be checked again. */
     public void lost(Endpoint endpoint) {
-        httpRecipients.keySet().removeIf(each -> each.toAnyMember().equals(endpoint.toAnyMember()));
+        seen.httpRecipients.keySet().removeIf(each -> each.toAnyMember().equals(endpoint.toAnyMember()));
     }
 }

@@ -9,6 +9,7 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.Key;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Role;
@@ -498,11 +499,11 @@ public record ConnectionSettings(
 
     /** Returns client options that accept responses only from the expected cluster, or else the first one. */
     public ClientOptions options() {
-        return options(newIdentity());
+        return options(newIdentity(new PasswordGuard.Sightings()));
     }
 
-    public ClusterIdentity newIdentity() {
-        return new ClusterIdentity(startRequestPath(), scheduler(), expectedId);
+    public ClusterIdentity newIdentity(PasswordGuard.Sightings seen) {
+        return new ClusterIdentity(startRequestPath(), scheduler(), expectedId, seen);
     }
 
     /** Returns client options that accept responses only from the given cluster. */
@@ -516,7 +517,7 @@ public record ConnectionSettings(
                 .withEnvironment(environment)
                 .withSeparator(separator)
                 .withTunnel(tunnel())
-                .withPasswordGuard(newIdentity().passwordGuard());
+                .withPasswordGuard(newIdentity(new PasswordGuard.Sightings()).passwordGuard());
         if (credentials.isPresent()) {
             options = options.withCredentials(credentials.get());
         }

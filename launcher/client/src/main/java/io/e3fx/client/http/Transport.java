@@ -155,8 +155,8 @@ public final class Transport implements AutoCloseable {
             Optional<Boolean> checked = guard.isHttpRecipient(endpoint);
             boolean isRecipient = checked.isPresent() ? checked.get() : checkRecipient(endpoint);
             Response response = exchange(endpoint, request, isRecipient ? authorization : Optional.empty());
-            if (!guard.allows(response.clusterId())
-                    || (!isRecipient && response.clusterId().isPresent())) {
+            guard.record(endpoint, response.clusterId());
+            if (!isRecipient && response.clusterId().isPresent()) {
                 guard.lost(endpoint);
             }
             return response;
@@ -178,7 +178,7 @@ public final class Transport implements AutoCloseable {
             reply = askAsGuest(endpoint, Request.ofKey(Request.Method.GET, directory() + Request.NO_KEY));
             lacksV2 = lacksV2 && reply.isUnknownPath();
         }
-        options.passwordGuard().check(reply.clusterId());
+        options.passwordGuard().check(endpoint, reply.clusterId());
         options.passwordGuard().checkedHttp(endpoint, !lacksV2);
         return !lacksV2;
     }

@@ -8,6 +8,7 @@ import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.FakeMember;
 import io.e3fx.client.OtherClusterException;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.testkit.Untimed;
 import java.io.IOException;
 import java.util.Optional;
@@ -65,7 +66,8 @@ class PasswordRecipientTest {
 
     private static void read(FakeMember member, String expectedId) throws Exception {
         ClientOptions options = Untimed.options().withCredentials(new Credentials("anna", "secret"));
-        ClusterIdentity expected = new ClusterIdentity("/", options.scheduler(), Optional.of(expectedId));
+        ClusterIdentity expected =
+                new ClusterIdentity("/", options.scheduler(), Optional.of(expectedId), new PasswordGuard.Sightings());
         try (Transport transport = new Transport(options.withPasswordGuard(expected.passwordGuard()));
                 Response response = transport.send(member.endpoint(), Request.get("/v2/keys/a"))) {
             response.text();

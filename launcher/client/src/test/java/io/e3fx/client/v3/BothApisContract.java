@@ -10,6 +10,7 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
@@ -109,7 +110,8 @@ interface BothApisContract extends ContractPart {
     @EnumSource
     default void anotherClusterIsRecognizedBeforeItGetsThePassword(ApiVersion api) throws Exception {
         servers().enableAuth(api);
-        ClusterIdentity expected = new ClusterIdentity("/", options().scheduler(), Optional.of("1"));
+        ClusterIdentity expected =
+                new ClusterIdentity("/", options().scheduler(), Optional.of("1"), new PasswordGuard.Sightings());
         // The client accepts any response, and a server that got this password would deny the permission.
         ClusterClient client = servers()
                 .client(

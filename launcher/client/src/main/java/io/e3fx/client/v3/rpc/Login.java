@@ -1,6 +1,7 @@
 package io.e3fx.client.v3.rpc;
 
 import io.e3fx.client.Credentials;
+import io.e3fx.client.OtherClusterException;
 import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureCause;
@@ -59,6 +60,10 @@ final class Login {
      * disabled. A rejected password is sent again only if it has worked before.
      */
     Optional<String> token(Endpoint endpoint) throws IOException, GrpcException, InterruptedException {
+        if (user.isPresent() && guard.isOtherCluster(endpoint)) {
+            // With a token, that cluster may not respond at all. See renewAfterTimeout.
+            guard.check(endpoint, GuestIdentity.read(transport, endpoint));
+        }
         synchronized (this) {
             if (!needsLogin()) {
                 return token;
@@ -100,8 +105,10 @@ final class Login {
      *
      * <p>If the login fails, for example without a quorum, the old token is kept. Other requests use it
      * meanwhile, because this member may hang.
+     *
+     * @throws OtherClusterException if that is why the request has timed out
      */
-    void renewAfterTimeout(Endpoint endpoint) throws InterruptedException {
+    void renewAfterTimeout(Endpoint endpoint) throws OtherClusterException, InterruptedException {
         synchronized (this) {
             if (token.isEmpty() || rejection.isPresent() || clock.nanoTime() - nextRenewalNanos < 0) {
                 return;
@@ -110,6 +117,8 @@ final class Login {
         }
         try {
             var _ = authenticate(endpoint, user.orElseThrow());
+        } catch (OtherClusterException other) {
+            throw other;
         } catch (IOException | GrpcException _) {
             // Ignore the failed login: the caller reports the timeout of its original request.
         }
@@ -118,7 +127,7 @@ final class Login {
     private Optional<String> authenticate(Endpoint endpoint, Credentials credentials)
             throws IOException, GrpcException, InterruptedException {
         if (guard.isActive()) {
-            guard.check(GuestIdentity.read(transport, endpoint));
+            guard.check(endpoint, GuestIdentity.read(transport, endpoint));
         }
         AuthenticateRequest request = AuthenticateRequest.newBuilder()
                 .setName(credentials.user())

@@ -121,6 +121,7 @@ class KeysAsTextWindowTest extends KitWindow {
             strings = {
                 "{\"/shop\": {\"a\": \"see etcdctl\"}}",
                 "/shop:\r\n  a: see etcdctl\r\n",
+                "/shop/a=see etcdctl\n",
                 "key,value\n/shop/a,see etcdctl\n"
             })
     void pastePreviewsAnExport(String export) {
@@ -135,7 +136,7 @@ class KeysAsTextWindowTest extends KitWindow {
     void importAsksForTheFormatOfTheClipboardAndOfAFile() throws Exception {
         put("/shop/a", "1");
         openDirectory(ApiVersion.V3);
-        paste("a=1\nb=2");
+        paste("a 1\nb 2");
         selectProperties();
         driver.expect("the pasted keys", () -> driver.shows("Create 2 keys"));
         driver.click("#import-clipboard");

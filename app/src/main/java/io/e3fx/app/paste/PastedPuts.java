@@ -60,17 +60,6 @@ public final class PastedPuts {
         this.texts = texts;
     }
 
-    /** Whether the start of the text has a put as a command, and does not merely mention one in a value. */
-    public static boolean isScript(String text) throws InvalidFileException {
-        String start = text.substring(0, Math.min(text.length(), MAX_LINES));
-        return start.contains("etcdctl")
-                && lines(start).stream()
-                        .flatMap(line -> line.found().writes().stream())
-                        .anyMatch(write -> write.isPut()
-                                && !write.isSkippedFor(Reason.DATA)
-                                && !write.isSkippedFor(Reason.WRAPPED));
-    }
-
     /** Reads a script for a tab with v2 or v3 keys. The losses name each write that is skipped. */
     public static ImportSource.Parsed read(String text, boolean isV2, TabAddresses addresses, Messages texts)
             throws InvalidFileException {

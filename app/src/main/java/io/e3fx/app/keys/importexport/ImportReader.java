@@ -5,6 +5,7 @@ import io.e3fx.app.paste.TabAddresses;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.ImportSource;
 import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.formats.PastedText;
 import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.keyspace.task.Messages;
 import java.nio.file.Files;
@@ -25,17 +26,12 @@ record ImportReader(Format format, boolean isV2, TabAddresses addresses, Message
         COMMANDS
     }
 
-    /** How JSON, CSV or YAML begins. */
-    private static final Pattern DATA = Pattern.compile("[{\\[]|key,|---|(?!.*etcdctl).*:(\\s|$)");
+    private static final Pattern WRITE = Pattern.compile("\\s(put|set|mk|update|del|rm|txn)\\s");
 
-    /** Takes a pasted text that mentions etcdctl for a script, unless it begins like data, whose values may do so. */
+    /** Decides once, for the whole text, whether it is a script or data, whose values may mention etcdctl too. */
     static Format formatOf(String pasted) {
-        boolean isData = pasted.lines()
-                .map(String::strip)
-                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                .limit(1)
-                .anyMatch(line -> DATA.matcher(line).lookingAt());
-        return !isData && pasted.contains("etcdctl") ? Format.COMMANDS : Format.DETECT;
+        boolean mayWrite = pasted.contains("etcdctl") && WRITE.matcher(pasted).find();
+        return mayWrite && !PastedText.isData(pasted) ? Format.COMMANDS : Format.DETECT;
     }
 
     ImportSource read(Path file) throws InvalidFileException {
@@ -49,9 +45,7 @@ record ImportReader(Format format, boolean isV2, TabAddresses addresses, Message
         if (text.isBlank()) {
             throw new InvalidFileException(InvalidFileException.Fault.EMPTY_TEXT);
         }
-        boolean isScript = format == Format.DETECT
-                ? !text.startsWith("key,") && PastedPuts.isScript(text)
-                : format == Format.COMMANDS;
+        boolean isScript = (format == Format.DETECT ? formatOf(text) : format) == Format.COMMANDS;
         return isScript ? commands(text) : new ImportSource.Text(text, fileFormat());
     }
 

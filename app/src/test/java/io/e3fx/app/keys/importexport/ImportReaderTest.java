@@ -30,6 +30,11 @@ class ImportReaderTest {
                 "a/b: >\n  etcdctl put c d\n",
                 "    etcdctl put a/b 1\n",
                 "key,value\na/b,etcdctl put c d",
+                "a/b=run etcdctl put c d\n",
+                "ETCDCTL_API=3 etcdctl put a/b 1\n",
+                "Run:\n    etcdctl put a/b 1\n",
+                "  a:\n    b: run etcdctl put c d\n",
+                "# seed\n---\na:\n\n  b: |\n    x\n\n    etcdctl put c d\n",
                 "Seed:\netcdctl put a/b 'x: 1'\n"
             })
     void detectsTheFormatOfText(String text) throws Exception {
@@ -37,7 +42,22 @@ class ImportReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a='1'\nb=2", "a=Error: x\nb=Error: y", "hello"})
+    @ValueSource(
+            strings = {
+                "/shop/mode\nlive\n/shop/limit\n10\n",
+                "foo\r\nbar",
+                "/shop/config\nhost: a\nport: 1\nuser: b\n",
+                "$ etcdctl get --prefix /shop\n/shop/mode\nlive\n"
+            })
+    void recognizesThePlainOutputOfGet(String text) {
+        assertThatThrownBy(() -> detect(text))
+                .isInstanceOfSatisfying(
+                        InvalidFileException.class,
+                        e -> assertThat(e.describe(Texts.load())).contains("-w json"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[db]\nhost=a", "a=Error: x\nb: y", "hello"})
     void doesNotGuess(String text) {
         assertThatThrownBy(() -> detect(text)).hasMessage("UNKNOWN_TEXT");
     }

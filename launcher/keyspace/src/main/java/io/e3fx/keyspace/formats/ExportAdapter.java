@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -106,7 +107,24 @@ public final class ExportAdapter {
                     entry -> claim(rename.apply(entry), names),
                     key -> losses.add(Loss.OWN_VALUE, key.toString()));
             names.resolve();
-            source.forEach(naming, entry -> add(rename.apply(entry), names, entries), _ -> {});
+            Consumer<Spool<FileEntry>> addAll =
+                    spool -> source.forEach(naming, entry -> add(rename.apply(entry), names, spool), _ -> {});
+            if (format == FileFormat.YAML) {
+                addByDirectory(addAll, entries);
+            } else {
+                addAll.accept(entries);
+            }
+        }
+    }
+
+    /** Sorts by name first, because a nested sort key has only positions. */
+    private void addByDirectory(Consumer<Spool<FileEntry>> addAll, Spool<FileEntry> entries) {
+        try (Spool<FileEntry> sorted = FileEntryCodec.newSpool()) {
+            addAll.accept(sorted);
+            count = 0;
+            for (Spool.Item<FileEntry> item : sorted) {
+                entries.add(nestedSortKey(item.entry().name().text()), count++, item.entry());
+            }
         }
     }
 
@@ -168,7 +186,12 @@ public final class ExportAdapter {
 
     private Bytes sortKey(String name) {
         return switch (format) {
-            case NESTED_JSON, YAML -> nestedSortKey(name);
+            case NESTED_JSON -> nestedSortKey(name);
+            case YAML -> {
+                String[] names = NestedWriter.split(name, separator);
+                names[names.length - 1] = "";
+                yield Bytes.of(String.join("\0", names));
+            }
             case PROPERTIES -> Bytes.of(name.getBytes(StandardCharsets.UTF_16BE));
             case FLAT_JSON, ENV, CSV, ETCDCTL, FOLDER, KUBERNETES -> Bytes.EMPTY;
         };

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * The keys of an export, which are read from the cluster once and can then be written in any format.
  *
  * <p>An exported file lists a directory's keys first, then its subdirectories in descending order. Do not change this
- * order, so that exports from different releases can be compared.
+ * order, so that exports from different releases can be compared. {@link ExportAdapter} sorts YAML and properties again.
  *
  * <p>One thread fills the source; after that any thread may read it.
  */

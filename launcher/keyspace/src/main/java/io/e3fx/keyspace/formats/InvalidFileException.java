@@ -67,6 +67,8 @@ public final class InvalidFileException extends Exception {
         V2_RESPONSE,
         /** The file is etcdctl's output with {@code -w fields} or {@code -w protobuf}. */
         ETCDCTL_OUTPUT,
+        /** A pasted text looks like the plain output of {@code etcdctl get}. */
+        GET_OUTPUT,
         /** The file is a DBX export of an unknown version. Message argument: the version. */
         DBX_VERSION,
         /** A dump has only a count, or its entries lack values although no store has omitted them. */

@@ -93,14 +93,21 @@ public final class KeyFiles {
         }
     }
 
-    /** Never guesses .env or properties, which look alike but read quotes and backslashes differently. */
     private static FileFormat formatOfText(String content, TextFile text) throws IOException, InvalidFileException {
         if (startsLikeJson(text)) {
             return FileFormat.NESTED_JSON;
         }
+        Optional<FileFormat> settings = PastedText.settingsFormat(content);
+        if (settings.isPresent()) {
+            return settings.get();
+        }
+        boolean isCsv = !PastedText.isYaml(content) && CsvFile.hasHeader(text);
+        if (!isCsv && PastedText.isGetOutput(content)) {
+            throw new InvalidFileException(Fault.GET_OUTPUT);
+        }
         boolean isYaml = Format.guess(content) == Format.YAML
                 && !SETTING.matcher(content).find();
-        if (isYaml == CsvFile.hasHeader(text)) {
+        if (isYaml == isCsv) {
             throw new InvalidFileException(Fault.UNKNOWN_TEXT);
         }
         return isYaml ? FileFormat.YAML : FileFormat.CSV;

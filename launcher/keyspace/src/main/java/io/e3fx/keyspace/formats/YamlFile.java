@@ -115,9 +115,9 @@ final class YamlFile {
 
     /** Whether the value can safely be written as a block scalar, which is easier to read. */
     private static boolean isBlock(String value) {
-        return value.endsWith("\n")
+        return value.contains("\n")
                 && value.indexOf('\r') < 0
-                && !Character.isWhitespace(value.charAt(0))
+                && !value.isBlank()
                 && value.lines().allMatch(line -> LINE.matcher(line).matches());
     }
 }

@@ -56,7 +56,7 @@ class ExportAdapterTest {
     }
 
     @Test
-    void exportsKeysInSameOrderAsEarlierReleases() throws Exception {
+    void keepsTheOrderOfEarlierReleasesExceptForYamlDirectories() throws Exception {
         try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/', true)) {
             for (String name : List.of("!a", "/a-b/y", "/a", "/a/s/z", "/a/x", "/k10", "/k1", "foo", "zz/y")) {
                 TreePath key = name.equals("/a") ? TreePath.of(name).asOwnKey() : TreePath.of(name);
@@ -75,14 +75,14 @@ class ExportAdapterTest {
                     /k10: "v"
                     /k1: "v"
                     foo: "v"
-                    zz:
-                      "y": "v"
+                    /a_: "v"
                     /a:
                       x: "v"
                       s:
                         z: "v"
-                    /a_: "v"
                     /a-b:
+                      "y": "v"
+                    zz:
                       "y": "v"
                     """);
         }

@@ -62,7 +62,7 @@ class ExportListsTest {
         List<FileEntry> entries = new ArrayList<>(List.of(new FileEntry("a/0", "")));
         IntStream.range(0, FileLimits.MAX_LIST_KEYS).forEach(i -> entries.add(new FileEntry("b/" + i, "")));
         try (Export export = Exports.of(entries, FileFormat.YAML)) {
-            assertThat(export.losses().names()).isEqualTo(Map.of(Loss.LIST_AS_MAPPING, List.of("a")));
+            assertThat(export.losses().names()).isEqualTo(Map.of(Loss.LIST_AS_MAPPING, List.of("b")));
         }
     }
 }

@@ -1,0 +1,64 @@
+package io.e3fx.keyspace.formats;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class PastedTextTest {
+
+    private static final List<String> VALUES = List.of(
+            "",
+            "80",
+            "http://db:5432/a?b=c#d",
+            "two words # and more",
+            "it's",
+            "'open",
+            "\"quoted\"",
+            "C:\\new\\data",
+            "first\nlog.level=info\nkey,value\n",
+            "Error: try again",
+            "{\"a\": [1]}",
+            "\u4f60\u597d",
+            " $HOME",
+            "etcdctl put a 1",
+            "x".repeat(100_000) + "\n");
+
+    private static List<FileEntry> paste(String text) throws InvalidFileException {
+        assertThat(PastedText.isData(text)).as(text).isTrue();
+        return KeyFiles.read(new ImportSource.Text(text, Optional.empty()), '/', ReadOptions.DEFAULT)
+                .entries();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ENV", "PROPERTIES", "YAML"})
+    void readsWhatAnExportCopies(FileFormat format) throws Exception {
+        for (String first : VALUES) {
+            for (String second : VALUES) {
+                List<FileEntry> entries = List.of(new FileEntry("a", first), new FileEntry("b", second));
+                try (Export export = Exports.of(entries, format)) {
+                    assertThat(paste(export.text(Integer.MAX_VALUE).orElseThrow()))
+                            .isEqualTo(entries);
+                }
+            }
+        }
+    }
+
+    @Test
+    void readsAHandWrittenEnvFile() throws Exception {
+        assertThat(paste("# db\r\nexport HOST=\"a b\" # first\r\n\r\nDIR=C:\\new\r\nNOTE=Error: x"))
+                .containsExactly(
+                        new FileEntry("HOST", "a b"),
+                        new FileEntry("DIR", "C:\\new"),
+                        new FileEntry("NOTE", "Error: x"));
+    }
+
+    @Test
+    void readsHandWrittenProperties() throws Exception {
+        assertThat(paste("! db\nlog.level = info # all\ndb/hosts=a,\\\n  b\n"))
+                .containsExactly(new FileEntry("log.level", "info # all"), new FileEntry("db/hosts", "a,b"));
+    }
+}

@@ -168,7 +168,7 @@ class CopyWindowTest extends KitWindow {
         connect();
         driver.reveal("/");
         driver.copyToOtherApi();
-        driver.expect("the scope", () -> driver.shows("All keys in the keyspace."));
+        driver.expect("the scope", () -> driver.showsPartly("All keys in the keyspace."));
         driver.click("#dialog-action");
         assertThat(v2Keys()).contains("\"/live/limit\"", "\"/saved/note\"");
     }
@@ -188,7 +188,7 @@ class CopyWindowTest extends KitWindow {
             driver.click("#dialog-cancel");
         }
         driver.copyToOtherApi();
-        driver.expect("the scope of the copy", () -> driver.shows("All keys in /live."));
+        driver.expect("the scope of the copy", () -> driver.showsPartly("All keys in /live."));
     }
 
     @Test

@@ -275,7 +275,7 @@ class EverydayTasksTest extends EditorWindow {
         driver.press(KeyCode.ENTER);
 
         assertStored(Map.of("/app/host", "db", "/app/port", "80", "/trial/host", "db", "/trial/port", "8081"));
-        driver.expect("the counts", () -> driver.showsPartly("1 changed, 1 identical."));
+        driver.expect("the counts", () -> driver.shows("Overwrite 1") && driver.shows("1 identical"));
         driver.expect("the difference", () -> driver.showsPartly("8081 \u2192 80"));
     }
 
@@ -293,7 +293,7 @@ class EverydayTasksTest extends EditorWindow {
         driver.choose(AppCommand.IMPORT);
         driver.enter("#import-file", file.toString());
         driver.press(KeyCode.ENTER);
-        driver.click("Update 1 key");
+        driver.click("Overwrite 1 key");
 
         assertStored(Map.of("/app/host", "db2", "/app/port", "80", "/web/host", "db1"));
         assertThat(tableRows()).containsExactlyInAnyOrder("host", "port");

@@ -40,8 +40,8 @@ class FinishingTasksTest extends EditorWindow {
         previewRestoreOf(revision);
         driver.expect("the added keys", () -> driver.shows("/app/added") && driver.shows("/scratch/added"));
         assertThat(driver.shows("Restore 2 keys, overwriting 1")).isTrue();
-        driver.click("#differences-all");
-        driver.click("Create 1 key, update 1 key, delete 2 keys");
+        driver.click("#differences-DELETE");
+        driver.click("Create 1 key, overwrite 1 key, delete 2 keys");
         assertThat(values(cluster)).isEqualTo(before);
 
         driver.choose(ChangesTool.UNDO);
@@ -59,7 +59,7 @@ class FinishingTasksTest extends EditorWindow {
         previewRestoreOf(revision);
         driver.expect("the added keys", () -> driver.showsPartly("2 added since"));
         assertThat(driver.isUsable("#dialog-action")).isFalse();
-        driver.click("#differences-all");
+        driver.click("#differences-DELETE");
         put("/app/rewritten", "newer");
         driver.click("Delete 2 keys");
 
@@ -80,7 +80,7 @@ class FinishingTasksTest extends EditorWindow {
         driver.click("#directoryHistory-browse");
         driver.click("#revision-restore");
 
-        driver.expect("both changes", () -> driver.showsPartly("1 changed, 1 added since"));
+        driver.expect("both changes", () -> driver.shows("Overwrite 1") && driver.shows("Delete 1 added since"));
     }
 
     @Test
@@ -97,7 +97,7 @@ class FinishingTasksTest extends EditorWindow {
         driver.expect("the past", () -> driver.shows("This directory was added later"));
         driver.click("#revision-restore");
         driver.expect("the added key", () -> driver.showsPartly("1 added since"));
-        driver.click("#differences-all");
+        driver.click("#differences-DELETE");
         driver.click("#dialog-action");
 
         assertThat(values(cluster)).isEqualTo(Map.of("/app/kept", "new"));
@@ -149,9 +149,11 @@ class FinishingTasksTest extends EditorWindow {
 
         driver.click("#preview-edit");
         replaceInPreview("staging", "prod");
-        assertThat(driver.shows("Update 1 key")).isTrue();
+        assertThat(driver.shows("Overwrite 1 key")).isTrue();
         driver.click("#preview-discard");
-        assertThat(driver.shows("Update 1 key")).as("with the source's value").isFalse();
+        assertThat(driver.shows("Overwrite 1 key"))
+                .as("with the source's value")
+                .isFalse();
         replaceInPreview("staging", "prod");
         driver.click("#dialog-action");
 
@@ -159,22 +161,16 @@ class FinishingTasksTest extends EditorWindow {
     }
 
     @Test
-    void editedValueIsNotSkippedWithOtherExistingKeys() {
+    void editSelectsOnlyItsOwnExistingKey() {
         List.of("a", "b").forEach(name -> put("/staging/" + name, "host=staging"));
         List.of("a", "b").forEach(name -> put("/prod/" + name, "host=old"));
         previewCopy("/staging", "/prod");
-        driver.click("#plan-items");
-        driver.press(KeyCode.END);
-
+        assertThat(driver.isUsable("#dialog-action")).isFalse();
+        clickRow("/prod/b");
         driver.click("#preview-edit");
         replaceInPreview("staging", "prod");
-        driver.click("#dialog-action");
-
-        assertThat(driver.showsPartly("An edited key exists")).isTrue();
-        assertThat(values(cluster)).containsEntry("/prod/a", "host=old").containsEntry("/prod/b", "host=old");
-        driver.click("#plan-OVERWRITE");
-        driver.click("#dialog-action");
-        assertThat(values(cluster)).containsEntry("/prod/b", "host=prod");
+        driver.click("Overwrite 1 key");
+        assertThat(values(cluster)).containsEntry("/prod/a", "host=old").containsEntry("/prod/b", "host=prod");
     }
 
     private void previewCopy(String from, String to) {
@@ -195,36 +191,32 @@ class FinishingTasksTest extends EditorWindow {
         replaceInPreview("same", "other");
         driver.expect("the warning", () -> driver.showsPartly("expiry would change"));
         assertThat(driver.isUsable("#transfer-place")).isFalse();
-        Node keys = driver.usable("#plan-items").orElseThrow();
-        assertThat(FxExtension.onFx(() -> keys.minHeight(-1)))
-                .as("the list's height on a short screen")
-                .isGreaterThan(56);
-        assertThat(top("#plan-OVERWRITE"))
-                .as("the choice that decides whether the edit is written")
-                .isLessThan(top("#preview-value"));
-        assertThat(top("#plan-leased")).isLessThan(top("#preview-value"));
-        driver.click("#plan-OVERWRITE");
-        assertThat(driver.shows("Update 1 key")).isFalse();
-        driver.click("#plan-leased");
-        assertThat(driver.shows("Update 1 key")).isTrue();
+        assertThat(driver.isUsable("#differences-table"))
+                .as("the table of a single row")
+                .isFalse();
+        assertThat(top("#differences-LEASED")).isLessThan(top("#preview-value"));
+        assertThat(driver.shows("Overwrite 1 key")).isFalse();
+        driver.click("#differences-LEASED");
+        assertThat(driver.shows("Overwrite 1 key")).isTrue();
         driver.click("#preview-discard");
 
         assertThat(driver.isUsable("#transfer-place")).isTrue();
-        assertThat(driver.shows("Update 1 key")).isFalse();
+        assertThat(driver.shows("Overwrite 1 key")).isFalse();
     }
 
     @Test
     void copyWarnsOfAnEditInADeselectedRow() {
         put("/staging/db", "same");
+        put("/staging/new", "1");
         cluster.put("/prod/db", "same", cluster.grantLease(Duration.ofHours(1)));
-        previewCopy("/staging/db", "/prod/db");
+        previewCopy("/staging", "/prod");
+        driver.click("1 identical");
+        clickRow("/prod/db");
         replaceInPreview("same", "other");
-
         driver.click("#dialog-action");
         assertThat(driver.showsPartly("/prod/db is edited but not selected")).isTrue();
-        driver.click("#plan-leased");
-        driver.click("Update 1 key");
-
+        driver.click("#differences-LEASED");
+        driver.click("Create 1 key, overwrite 1 key");
         assertThat(get("/prod/db")).isEqualTo("other");
     }
 
@@ -248,13 +240,12 @@ class FinishingTasksTest extends EditorWindow {
     @Test
     void filesAsKeysIsDisabledWhileAValueIsEdited() throws Exception {
         previewImport("/a=staging\n");
-        clickRow("/a");
-        assertThat(driver.isUsable("#import-asKeys")).isTrue();
+        assertThat(driver.isUsable("#import-browse")).isTrue();
 
         replaceInPreview("staging", "prod");
-        assertThat(driver.isUsable("#import-asKeys")).isFalse();
+        assertThat(driver.isUsable("#import-browse")).isFalse();
         driver.click("#preview-discard");
-        assertThat(driver.isUsable("#import-asKeys")).isTrue();
+        assertThat(driver.isUsable("#import-browse")).isTrue();
     }
 
     private void previewImport(String properties) throws Exception {
@@ -262,7 +253,7 @@ class FinishingTasksTest extends EditorWindow {
         connect();
         driver.choose(AppCommand.IMPORT);
         driver.type(file + "\n");
-        driver.expect("the preview", () -> driver.isUsable("#differences-table"));
+        driver.expect("the preview", () -> driver.isUsable("#differences-CREATE"));
     }
 
     @Test
@@ -274,8 +265,8 @@ class FinishingTasksTest extends EditorWindow {
         connect();
         driver.choose(AppCommand.IMPORT);
         driver.type(file + "\n");
-        driver.expect("the preview", () -> driver.shows("Create 1 key, update 1 key"));
-
+        driver.expect("the preview", () -> driver.shows("Create 1 key, overwrite 1 key"));
+        driver.click("1 identical");
         clickRow("/a");
         driver.click("#preview-edit");
         replaceInPreview("staging", "prod");
@@ -283,7 +274,7 @@ class FinishingTasksTest extends EditorWindow {
         replaceInPreview("}", "");
         clickRow("/b");
         replaceInPreview("same", "other");
-        driver.expect("both edits", () -> driver.shows("Create 1 key, update 2 keys"));
+        driver.expect("both edits", () -> driver.shows("Create 1 key, overwrite 2 keys"));
         assertThat(driver.isUsable("#differences-directory")).isFalse();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");

@@ -422,7 +422,7 @@ class HistoryWindowTest extends KitWindow {
 
         driver.click("#dialog-action");
 
-        driver.expect("the report", () -> driver.showsToast("Restore /mail. Created 2 keys."));
+        driver.expect("the report", () -> driver.showsToast("Created 2 keys by restoring /mail."));
     }
 
     @Test

@@ -42,8 +42,13 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
-        driver.expect("the preview", () -> driver.shows("1 new, 2 changed, 1 identical. Size: 27 B"));
-        driver.expect("the totals", () -> driver.shows("Create 1 key, update 2 keys"));
+        driver.expect(
+                "the preview",
+                () -> driver.shows("Create 1")
+                        && driver.shows("Overwrite 2")
+                        && driver.shows("1 identical")
+                        && driver.shows("27 B"));
+        driver.expect("the totals", () -> driver.shows("Create 1 key, overwrite 2 keys"));
         assertThat(driver.showsPartly("\u2192 it is 2")).isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 
@@ -72,7 +77,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
-        driver.expect("the counts", () -> driver.showsPartly("1 changed, 2 different only in order or spacing."));
+        driver.expect("the counts", () -> driver.showsPartly("2 different only in order or spacing"));
     }
 
     @Test
@@ -138,9 +143,9 @@ class ImportExportWindowTest extends KitWindow {
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type("/copy");
         driver.press(KeyCode.ENTER);
-        driver.expect("all are new", () -> driver.showsPartly("2 new."));
+        driver.expect("all are new", () -> driver.shows("Create 2"));
         driver.click("#dialog-action");
-        driver.expect("the end of the import", () -> driver.showsToast("Created 2 keys."));
+        driver.expect("the end of the import", () -> driver.showsToast("Created 2 keys by importing into /copy."));
         assertThat(cluster.http("GET", "/v2/keys/copy/formula", "")).contains("\"=1+1\"");
 
         cluster.http("PUT", "/v2/keys/copy/alone", "value=1");
@@ -159,12 +164,12 @@ class ImportExportWindowTest extends KitWindow {
                     .setText("/copy");
         });
         driver.click("#dialog-action");
-        driver.expect("only one differs", () -> driver.shows("1 only here, 2 identical."));
+        driver.expect("only one differs", () -> driver.shows("Delete 1 only here") && driver.shows("2 identical"));
         assertThat(driver.shows("Nothing selected")).isTrue();
         assertThat(top("#differences-directory"))
                 .as("one row of fields leaves the height to the differences")
                 .isEqualTo(top("#compare-directory"));
-        driver.click("#differences-all");
+        driver.click("#differences-DELETE");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
         assertThat(cluster.http("GET", "/v2/keys/copy/alone", "")).contains("\"errorCode\":100");
@@ -183,7 +188,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
-        driver.expect("the size", () -> driver.showsPartly("Size: 96 KiB"));
+        driver.expect("the size", () -> driver.showsPartly("96 KiB"));
         driver.click("#dialog-action");
         driver.expect("the refusal", () -> driver.showsPartly("its quota is 97 KiB"));
         assertThat(get("large")).isEmpty();
@@ -209,7 +214,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
-        driver.expect("the size", () -> driver.showsPartly("Size: "));
+        driver.expect("the size", () -> driver.showsPartly("2.0 MiB"));
         cluster.traffic()
                 .beforeNext(
                         request -> request.isWrite()
@@ -274,7 +279,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.click("#dialog-cancel");
         run(AppCommand.IMPORT);
         preview("out/app.yml", "host: db2\n");
-        driver.click("Update 1 key");
+        driver.click("Overwrite 1 key");
         assertThat(get("/app/host")).isEqualTo("db2");
     }
 
@@ -292,10 +297,11 @@ class ImportExportWindowTest extends KitWindow {
         driver.press(KeyCode.ENTER);
         driver.expect(
                 "the refreshed preview",
-                () -> driver.shows("Replace /staging/ with the destination") && driver.shows("Update 1 key"));
+                () -> driver.shows("In each name, the destination takes the place of /staging/")
+                        && driver.shows("Overwrite 1 key"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         assertThat(get("/production/db/host")).isEqualTo("old");
-        driver.click("Update 1 key");
+        driver.click("Overwrite 1 key");
         assertThat(get("/production/db/host")).isEqualTo("new");
     }
 
@@ -342,9 +348,10 @@ class ImportExportWindowTest extends KitWindow {
         List.of("/app/host", "/app/added", "/other/host").forEach(key -> put(key, "1"));
         connect();
         run(AppCommand.IMPORT);
-        driver.click("#differences-both");
         preview("app.yaml", "/app:\n  host: 1\n");
-        driver.expect("the added key", () -> driver.shows("1 only here, 1 identical."));
+        driver.click("#differences-find");
+        driver.expect(
+                "the added key", () -> driver.shows("Delete 1 that the source lacks") && driver.shows("1 identical"));
     }
 
     @Test
@@ -377,7 +384,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.click("#compare-swap");
         driver.expect("the direction", () -> driver.showsPartly("old \u2192 new"));
         assertThat(driver.isUsable("#production-line")).isTrue();
-        driver.click("Update 1 key");
+        driver.click("Overwrite 1 key");
         assertThat(get("/staging/a")).isEqualTo("new");
 
         cluster = production;
@@ -389,7 +396,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.enter(
                 "#import-file", Files.writeString(home.resolve(name), content).toString());
         driver.click("Show differences");
-        driver.expect("the preview", () -> driver.isUsable("#differences-table"));
+        driver.expect("the preview", () -> driver.isUsable("#differences-find"));
     }
 
     @Test

@@ -33,7 +33,7 @@ class KeysAsTextWindowTest extends KitWindow {
 
         paste(clipboard().replace("west", "east")
                 + "\netcdctl del /shop/note\netcdctl --endpoints prod:2379 put port 1\netcdctl put cert $C");
-        driver.expect("the preview", () -> driver.shows("Create 1 key, update 1 key"));
+        driver.expect("the preview", () -> driver.shows("Create 1 key, overwrite 1 key"));
         assertThat(driver.showsPartly("1 other command is skipped: line 3 (not a plain put: etcdctl del /shop/note)"))
                 .isTrue();
         assertThat(driver.showsPartly("2 puts are skipped: line 2 (line 3, which is skipped, may change"))
@@ -63,10 +63,9 @@ class KeysAsTextWindowTest extends KitWindow {
         put("/shop/token", "secret");
         openDirectory(ApiVersion.V3);
         paste("etcdctl put /shop/a 2\netcdctl put /shop/token \"$(cat token)\"");
-        driver.click("#differences-both");
-        driver.click("Show differences");
-        driver.expect("the key", () -> driver.shows("Update 1 key") && driver.shows("/shop/token"));
-        assertThat(driver.shows("Blocked")).isTrue();
+        driver.click("#differences-find");
+        driver.expect("the key", () -> driver.shows("Overwrite 1 key") && driver.shows("/shop/token"));
+        assertThat(driver.shows("Skip")).isTrue();
         driver.click("#dialog-action");
 
         driver.expect("the put", () -> get("/shop/a").equals("2"));
@@ -128,7 +127,7 @@ class KeysAsTextWindowTest extends KitWindow {
         put("/shop/a", "1");
         openDirectory(ApiVersion.V3);
         paste(export);
-        driver.click("Update 1 key");
+        driver.click("Overwrite 1 key");
         driver.expect("the value", () -> get("/shop/a").equals("see etcdctl"));
     }
 
@@ -138,10 +137,12 @@ class KeysAsTextWindowTest extends KitWindow {
         openDirectory(ApiVersion.V3);
         paste("a 1\nb 2");
         selectProperties();
-        driver.expect("the pasted keys", () -> driver.shows("Create 2 keys"));
-        driver.click("#import-clipboard");
+        driver.expect(
+                "the keys in the selected directory", () -> driver.shows("/shop/b") && driver.shows("1 identical"));
+        driver.click("#import-browse .arrow-button");
+        driver.click("Clipboard");
         selectProperties();
-        driver.expect("the text's keys", () -> driver.shows("Create 2 keys"));
+        driver.expect("the text's keys", () -> driver.shows("Create 1 key"));
 
         driver.enter(
                 "#import-file",

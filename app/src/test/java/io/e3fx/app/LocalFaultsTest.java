@@ -290,7 +290,7 @@ class LocalFaultsTest extends KitWindow {
             driver.reveal("/many");
             driver.robot().interact(() -> driver.workspace().run(AppCommand.DUPLICATE));
             driver.click("#dialog-action");
-            driver.expect("the plan", () -> driver.isUsable("#plan-items"));
+            driver.expect("the plan", () -> driver.isUsable("#differences-table"));
             AtomicInteger writes = new AtomicInteger();
             cluster.traffic()
                     .dropNextResponse(

@@ -152,7 +152,7 @@ class ModifiedKeysWindowTest extends KitWindow {
         driver.enter("#transfer-place", "/to");
         confirm();
         assertThat(cluster.traffic().takeRequests().size()).isLessThan(200);
-        driver.expect("the preview", () -> driver.isUsable("#plan-items"));
+        driver.expect("the preview", () -> driver.isUsable("#differences-table"));
     }
 
     @Test

@@ -123,7 +123,7 @@ class RecoveryWindowIT {
             driver.click("#snapshot-restoreKeys");
             await("Restore 2 keys");
             driver.click("#dialog-action");
-            driver.await("the restore", () -> driver.showsToast("Restore /app"));
+            driver.await("the restore", () -> driver.showsToast("by restoring /app"));
             assertThat(new V3Curl(live.url(), List.of()).get("/app/b")).isEqualTo("second");
         }
     }

@@ -58,7 +58,7 @@ class RestoreLeasesWindowTest extends KitWindow {
         cluster.delete("/svc/ending");
         connect();
         previewRestoreOf(revision);
-        driver.click("#differences-all");
+        driver.click("#differences-LEASED");
         driver.expect("both", () -> driver.shows("Restore 2 keys"));
 
         cluster.expireLease(ending);

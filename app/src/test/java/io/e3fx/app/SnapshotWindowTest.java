@@ -63,10 +63,10 @@ class SnapshotWindowTest extends KitWindow {
         driver.expect(
                 "the preview",
                 () -> driver.shows("Restore 3 keys") && driver.shows("New lease, 1 h: its lease is gone"));
-        driver.click("#differences-all");
+        driver.click("#differences-LEASED");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
-        driver.expect("the restore", () -> driver.showsToast("Restore /app"));
+        driver.expect("the restore", () -> driver.showsToast("by restoring /app"));
         assertThat(get("/app/config")).isEqualTo("second");
         assertThat(callKv("range", "{\"key\":\"" + BINARY_KEY + "\"}")).contains("\"/wA=\"");
         assertThat(cluster.entry("/app/kept").orElseThrow().lease()).isEqualTo(kept);
@@ -94,8 +94,8 @@ class SnapshotWindowTest extends KitWindow {
         driver.click("#maintenance-restore");
         driver.enter("#snapshot-path", backup.toString());
         driver.click("#dialog-action");
-        driver.expect("the differences", () -> driver.showsPartly("1 new, 1 changed, 1 only here"));
-        driver.click("Create 1 key, update 1 key");
+        driver.expect("the differences", () -> driver.shows("Overwrite 1") && driver.shows("Delete 1 only here"));
+        driver.click("Create 1 key, overwrite 1 key");
 
         assertThat(List.of(get("/app/changed"), get("deleted"), get("/added"))).containsExactly("old", "old", "new");
     }
@@ -115,7 +115,7 @@ class SnapshotWindowTest extends KitWindow {
 
         driver.expect("the preview", () -> driver.shows("/app/own"));
         assertThat(driver.showsPartly("added since")).isFalse();
-        assertThat(driver.showsPartly("1 new, 1 not in the snapshot")).isTrue();
+        assertThat(driver.showsPartly("Delete 1 not in the snapshot")).isTrue();
     }
 
     @Test
@@ -133,7 +133,7 @@ class SnapshotWindowTest extends KitWindow {
 
         driver.enter("#compare-directory", "/staging");
         driver.click("Show differences");
-        driver.expect("only that directory", () -> driver.shows("Update 1 key") && !driver.showsPartly("only here"));
+        driver.expect("only that directory", () -> driver.shows("Overwrite 1 key") && !driver.showsPartly("only here"));
 
         driver.enter("#differences-directory", "/staging/db");
         driver.enter("#compare-directory", "/staging/db");
@@ -185,7 +185,7 @@ class SnapshotWindowTest extends KitWindow {
                         driver.robot().lookup("#other-cluster").queryComboBox().getHeight()))
                 .isLessThan(50);
         driver.click("#dialog-action");
-        driver.expect("the preview", () -> driver.showsPartly("The selected keys from backup.db"));
+        driver.expect("the preview", () -> driver.shows("From") && driver.shows("Restore keys"));
         closeDialog();
     }
 
@@ -213,9 +213,9 @@ class SnapshotWindowTest extends KitWindow {
                 () -> driver.shows("New lease, 1 h: its lease is gone")
                         && driver.shows("No expiry: its lease is gone"));
         assertThat(FxExtension.onFx(() -> driver.isUsable("#dialog-action"))).isFalse();
-        driver.click("#differences-all");
+        driver.click("#differences-LEASED");
         driver.click("#dialog-action");
-        driver.expect("the restore", () -> driver.showsToast("Restore /app"));
+        driver.expect("the restore", () -> driver.showsToast("by restoring /app"));
         assertThat(get("/app/a")).isEqualTo("first");
         assertThat(cluster.entry("/app/b").orElseThrow().lease()).isZero();
         assertThat(cluster.entry("/app/a").orElseThrow().lease()).isNotZero();
@@ -324,7 +324,7 @@ class SnapshotWindowTest extends KitWindow {
     private void compareWithTheCluster() {
         driver.click("#snapshot-compareWith");
         driver.click("#dialog-action");
-        driver.expect("the differences", () -> driver.shows("1 changed, 4 only here."));
+        driver.expect("the differences", () -> driver.shows("1 changed, 4 only here"));
         assertThat(driver.isUsable("#dialog-action")).isFalse();
         closeDialog();
     }

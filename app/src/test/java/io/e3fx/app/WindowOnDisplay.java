@@ -146,7 +146,8 @@ class WindowOnDisplay {
 
     private void confirmPlan() {
         driver.await(
-                "the plan is shown", () -> driver.showsPartly("bytes of values") && driver.isUsable("#dialog-action"));
+                "the plan is shown",
+                () -> driver.isUsable("#differences-summary") && driver.isUsable("#dialog-action"));
         driver.click("#dialog-action");
     }
 

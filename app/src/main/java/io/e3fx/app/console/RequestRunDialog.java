@@ -7,6 +7,7 @@ import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.List;
 import java.util.Optional;
@@ -106,7 +107,7 @@ final class RequestRunDialog extends RequestDialog {
         Optional<String> script = model.script().getValue();
         if (script.isPresent()) {
             close();
-            page.host().follow(page.cluster(), new Link.ImportText(script.get(), true));
+            page.host().follow(page.cluster(), new Link.ImportText(script.get(), true, TreePath.ROOT));
             return;
         }
         if (model.mayRemember()) {

@@ -17,8 +17,8 @@ public sealed interface Link {
     /** A link to the latest changes of a key or subtree. */
     record Events(Watch watch) implements Link {}
 
-    /** A link to the preview of the keys in a text. Its format is detected, unless it is a script. */
-    record ImportText(String text, boolean isScript) implements Link {}
+    /** A link to the preview of the keys in a text. Its format is detected, unless it is a script. Relative names go into the directory. */
+    record ImportText(String text, boolean isScript, TreePath directory) implements Link {}
 
     /** A link to an import whose destination is a directory. */
     record ImportInto(TreePath directory) implements Link {}

@@ -265,7 +265,9 @@ final class TabHost extends WindowMessages implements PagesHost {
     private String asDestination(ShownCluster cluster, String name) {
         boolean isMarked =
                 workspaceOf(cluster).filter(Workspace::isMarkedAsProduction).isPresent();
-        return isMarked ? context.texts().get("destination.production", name) : name;
+        boolean saysSo =
+                name.equalsIgnoreCase(context.texts().get("production.mark")) || name.equalsIgnoreCase("production");
+        return isMarked && !saysSo ? context.texts().get("destination.production", name) : name;
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.e3fx.app.keys.importexport;
 
 import io.e3fx.app.keys.operations.KeyScope;
 import io.e3fx.app.keys.operations.OperationCommands;
+import io.e3fx.app.keys.operations.Preview;
+import io.e3fx.app.keys.operations.PreviewDialog;
 import io.e3fx.app.page.Link;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
@@ -12,15 +14,16 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -37,9 +40,23 @@ final class ClusterSide implements ComparisonSide {
     private final ComboBox<ShownCluster> cluster = new ComboBox<>();
     private final TextField directory = new TextField();
     private final String initialTarget;
+    private final Consumer<String> compareFile;
+    private final Button swap;
+    private final Button file;
     private boolean targetFollowsSource;
 
-    ClusterSide(ShownCluster currentCluster, Link.Compare initial, PageHost host, Texts texts) {
+    /** Creates the side. {@code compareFile} opens the comparison of a file with the directory that it is given. */
+    ClusterSide(
+            ShownCluster currentCluster,
+            Link.Compare initial,
+            PageHost host,
+            Texts texts,
+            Consumer<String> compareFile) {
+        this.compareFile = compareFile;
+        Controls ui = new Controls(texts, "compare.with");
+        swap = ui.button("swap", () -> {});
+        swap.setId("compare-swap");
+        file = ui.button("file", () -> {});
         initialTarget = initial.targetDirectory();
         this.currentCluster = currentCluster;
         this.host = host;
@@ -57,7 +74,7 @@ final class ClusterSide implements ComparisonSide {
      * the destination. A directory that the user has selected stays the destination.
      */
     @Override
-    public void suggestDirectory(StringProperty target) {
+    public void attach(DifferencesDialog dialog, StringProperty target) {
         target.set(initialTarget);
         targetFollowsSource = initialTarget.equals(directory.getText())
                 && access(currentCluster).path(initialTarget).isRoot();
@@ -66,47 +83,47 @@ final class ClusterSide implements ComparisonSide {
             if (targetFollowsSource && !cluster.getValue().equals(currentCluster)) {
                 target.set(now);
             }
+            dialog.changed();
         });
-    }
-
-    /** Whether the source can become the side that is changed. */
-    boolean canSwap() {
-        return host.isWritable(cluster.getValue());
-    }
-
-    /** Opens the reverse comparison in the source's tab, so that its safeguards and its undo apply. */
-    void swap(String targetDirectory) {
-        host.follow(cluster.getValue(), new Link.Compare(currentCluster, targetDirectory, directory.getText()));
+        cluster.valueProperty().subscribe((_, _) -> dialog.changed());
+        cluster.valueProperty()
+                .subscribe(other -> Nodes.show(
+                        swap,
+                        host.isWritable(other) && !currentCluster.session().isSnapshot()));
+        // The reverse comparison opens in the source's tab, so that its safeguards and its undo apply.
+        swap.setOnAction(_ -> {
+            dialog.close();
+            host.follow(cluster.getValue(), new Link.Compare(currentCluster, target.get(), directory.getText()));
+        });
+        file.setOnAction(_ -> {
+            dialog.close();
+            compareFile.accept(target.get());
+        });
     }
 
     @Override
     public List<Node> fields() {
-        Label note = new Controls(texts, "compare").label("past", "remark");
-        cluster.valueProperty()
-                .subscribe(other -> note.setText(
-                        other.source() instanceof KeySource.Past past
-                                ? texts.get("compare.with.past", past.revision())
-                                : ""));
-        Label scope = Nodes.paragraph(describeScope(), "remark");
-        onChange(() -> scope.setText(describeScope()));
         return List.of(
-                Nodes.column("field", RequestDialog.field(texts.get("compare.with.cluster"), cluster), note),
-                Nodes.column("field", RequestDialog.field(texts.get("compare.with.directory"), directory), scope));
+                RequestDialog.field(texts.get("compare.with.cluster"), cluster),
+                RequestDialog.field(texts.get("compare.with.directory"), directory));
     }
 
     @Override
-    public void onChange(Runnable action) {
-        cluster.valueProperty().subscribe((_, _) -> action.run());
-        directory.textProperty().subscribe((_, _) -> action.run());
+    public List<Node> options() {
+        Label scope = Nodes.paragraph("", "remark");
+        cluster.valueProperty().subscribe(_ -> scope.setText(describeScope()));
+        directory.textProperty().subscribe(_ -> scope.setText(describeScope()));
+        return List.of(file, swap, scope);
     }
 
     @Override
-    public Optional<Callable<Differences>> comparisonTask(TreePlanner planner, String targetDirectory, Scope scope) {
+    public Optional<PreviewDialog.Source> source(TreePlanner planner, String targetDirectory, Scope scope) {
         ShownCluster there = cluster.getValue();
         Transfer.Route route = new Transfer.Route(
                 access(there).path(directory.getText()), access(currentCluster).path(targetDirectory));
-        return Optional.of(() -> planner.compareDirectory(
-                there.access(), OperationCommands.copyKind(there.session(), currentCluster.session()), route, scope));
+        Plan.Kind kind = OperationCommands.copyKind(there.session(), currentCluster.session());
+        return Optional.of(progress ->
+                new Preview(planner.withProgress(progress).compareDirectory(there.access(), kind, route, scope), ""));
     }
 
     @Override
@@ -129,7 +146,9 @@ final class ClusterSide implements ComparisonSide {
 
     private String describeScope() {
         ShownCluster there = cluster.getValue();
-        return KeyScope.describe(there, access(there).path(directory.getText()), texts);
+        return texts.join(
+                KeyScope.describe(there, access(there).path(directory.getText()), texts),
+                there.source() instanceof KeySource.Past past ? texts.get("compare.with.past", past.revision()) : "");
     }
 
     private static ConnectionSettings access(ShownCluster cluster) {

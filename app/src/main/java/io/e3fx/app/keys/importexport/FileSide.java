@@ -1,7 +1,8 @@
 package io.e3fx.app.keys.importexport;
 
-import io.e3fx.app.keys.importexport.DifferencesViewModel.State;
 import io.e3fx.app.keys.importexport.ImportReader.Format;
+import io.e3fx.app.keys.operations.Preview;
+import io.e3fx.app.keys.operations.PreviewDialog;
 import io.e3fx.app.keys.tree.Children;
 import io.e3fx.app.keys.tree.KeyTree;
 import io.e3fx.app.page.Page;
@@ -19,6 +20,7 @@ import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.formats.FileTraits;
 import io.e3fx.keyspace.formats.ImportSource;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyNaming;
@@ -33,15 +35,16 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
+import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.SplitMenuButton;
 import javafx.scene.control.Tooltip;
 import javafx.stage.FileChooser;
 import javafx.stage.Window;
@@ -62,19 +65,29 @@ final class FileSide implements ComparisonSide {
     private final Label pastedNote;
     private final ComboBox<Format> format;
     private final TabAddresses addresses;
-    private final BiConsumer<List<Path>, TreePath> storeAsKeys;
+    private final Optional<BiConsumer<List<Path>, TreePath>> storeAsKeys;
+    private final SplitMenuButton browse;
     private final TreePath selectedDirectory;
     private final Button useSelected;
     private Optional<String> pasted = Optional.empty();
     private Runnable refresh = () -> {};
+    private StringProperty directory = new SimpleStringProperty();
+
+    /** Where the pasted text goes if its names turn out to be relative. */
+    private TreePath pastedInto = TreePath.ROOT;
+
     private boolean isResetting;
 
     /**
      * Imports into a directory or, if that is absent, under the keys' full names.
      *
-     * @param storeAsKeys previews one key per file in a directory
+     * @param storeAsKeys previews one key per file in a directory; absent if this is a side of Compare
      */
-    FileSide(Page page, Optional<TreePath> into, TabAddresses addresses, BiConsumer<List<Path>, TreePath> storeAsKeys) {
+    FileSide(
+            Page page,
+            Optional<TreePath> into,
+            TabAddresses addresses,
+            Optional<BiConsumer<List<Path>, TreePath>> storeAsKeys) {
         this.storeAsKeys = storeAsKeys;
         this.addresses = addresses;
         this.into = into;
@@ -89,12 +102,16 @@ final class FileSide implements ComparisonSide {
         source = new SourceChoice(new Controls(texts, "import"));
         pathField = new PathField("import-file", texts);
         options = new ReadOptionsField(pathField, texts);
-        pathField.addChooser("connect.choose", () -> pathField.openFile(owner, exports.folder()));
-        pathField.addChooser("import.folder", () -> pathField.openFolder(owner));
+        browse = new Controls(texts, "import").named("browse", new SplitMenuButton());
+        browse.setOnAction(_ -> choose(() -> pathField.openFile(owner, exports.folder())));
+        browse.getItems()
+                .addAll(
+                        Nodes.menuItem(texts.get("import.folder"), () -> choose(() -> pathField.openFolder(owner))),
+                        Nodes.menuItem(texts.get("import.clipboard"), this::readClipboard));
         pathField.textField().setPromptText(texts.get("import.file.prompt"));
         pathField.textField().setTooltip(new Tooltip(texts.get("import.kinds")));
         Controls ui = new Controls(texts, "import");
-        pathField.getChildren().add(ui.named("clipboard", Nodes.button("", this::readClipboard)));
+        pathField.getChildren().add(browse);
         selectedDirectory = cluster.selectedDirectory();
         useSelected = ui.button("selected", () -> {});
         useSelected.setTooltip(new Tooltip(selectedDirectory.toString()));
@@ -108,35 +125,47 @@ final class FileSide implements ComparisonSide {
         pathField.textField().textProperty().subscribe(_ -> reset(Optional.empty(), Format.DETECT));
     }
 
-    /** Shows the differences of a text, until the user enters a path. */
-    void paste(String text, Format as) {
+    /** A file that the user has picked is previewed at once. */
+    private void choose(Runnable chooser) {
+        Optional<Path> before = pathField.path();
+        chooser.run();
+        if (!pathField.path().equals(before)) {
+            refresh.run();
+        }
+    }
+
+    /** Shows the differences of a text, until the user enters a path. The names of commands are never relative. */
+    void paste(String text, Format as, TreePath relativeTo) {
         pathField.textField().clear();
         reset(Optional.of(text), as);
+        pastedInto = as == Format.COMMANDS ? TreePath.ROOT : relativeTo;
         refresh.run();
     }
 
     private void readClipboard() {
         String text = ClipboardText.read();
-        paste(text, ImportReader.formatOf(text));
+        paste(text, ImportReader.formatOf(text), TreePath.ROOT);
     }
 
     /** Asks for files whose contents become values. If the user selects any, their preview replaces the dialog. */
-    void chooseFilesAsKeys(RequestDialog dialog, String directory) {
+    private void chooseFilesAsKeys(RequestDialog dialog, BiConsumer<List<Path>, TreePath> store) {
         FileChooser chooser = new FileChooser();
         chooser.setTitle(texts.get("files.title"));
         List<File> files = chooser.showOpenMultipleDialog(dialog.window());
         if (files != null) {
             dialog.close();
-            storeAsKeys.accept(
+            store.accept(
                     files.stream().map(File::toPath).toList(),
-                    directory.isBlank()
+                    directory.get().isBlank()
                             ? selectedDirectory
-                            : cluster.session().access().path(directory));
+                            : cluster.session().access().path(directory.get()));
         }
     }
 
     private void reset(Optional<String> text, Format as) {
         pasted = text;
+        pastedInto = TreePath.ROOT;
+        Nodes.show(relativeNames, false);
         pastedNote.setText(
                 text.map(all -> texts.get("import.pasted", all.lines().count())).orElse(""));
         isResetting = true;
@@ -162,49 +191,58 @@ final class FileSide implements ComparisonSide {
     }
 
     @Override
-    public void show(State state) {
-        Nodes.show(relativeNames, false);
-        if (state instanceof State.Found found) {
-            Differences differences = found.differences();
-            source.show(differences.fileTraits().source());
-            options.offer(
-                    differences.fileTraits().hasLists(), differences.losses().count(Loss.MERGED) > 0);
-            Nodes.show(setsTtls, setsTtls.isSelected() || differences.plan().dependsOnTtlOption());
-            Nodes.show(
-                    relativeNames,
-                    differences.fileTraits().lacksLeadingSeparators()
-                            && !destination(TreePath.ROOT).isEmpty());
-        } else if (state instanceof State.InvalidFile(var failure)
-                && failure.fault() != InvalidFileException.Fault.UNREADABLE) {
-            // Another format may fit, or an option may skip the invalid part.
-            Nodes.show(format, true);
-            if (failure.fault() == InvalidFileException.Fault.DOCUMENTS) {
-                options.offer(true, true);
-            } else if (failure.fault() != InvalidFileException.Fault.UNKNOWN_TEXT) {
-                options.offerForFormat();
-            }
-            if (failure.fault() == InvalidFileException.Fault.DUPLICATE_KEY) {
-                // A name that stays inside the destination can collide with one that moves there.
-                source.offerWithoutPreview();
-            }
+    public boolean moveDestination(Differences differences) {
+        boolean moves = !pastedInto.isRoot()
+                && directory.get().isEmpty()
+                && differences.fileTraits().lacksLeadingSeparators();
+        if (moves) {
+            directory.set(pastedInto.toString());
+        }
+        pastedInto = TreePath.ROOT;
+        return moves;
+    }
+
+    @Override
+    public void show(Differences differences) {
+        FileTraits traits = differences.fileTraits();
+        source.show(traits.source());
+        options.offer(traits.hasLists(), differences.losses().count(Loss.MERGED) > 0);
+        Nodes.show(setsTtls, setsTtls.isSelected() || differences.plan().dependsOnTtlOption());
+        boolean expectsSeparators =
+                !naming.hasTextPaths() && !destination(TreePath.ROOT).isEmpty();
+        Nodes.show(relativeNames, traits.lacksLeadingSeparators() && expectsSeparators);
+    }
+
+    @Override
+    public void show(InvalidFileException failure) {
+        if (failure.fault() == InvalidFileException.Fault.UNREADABLE) {
+            return;
+        }
+        // Another format may fit, or an option may skip the invalid part.
+        Nodes.show(format, true);
+        if (failure.fault() == InvalidFileException.Fault.DOCUMENTS) {
+            options.offer(true, true);
+        } else if (failure.fault() != InvalidFileException.Fault.UNKNOWN_TEXT) {
+            options.offerForFormat();
+        }
+        if (failure.fault() == InvalidFileException.Fault.DUPLICATE_KEY) {
+            // A name that stays inside the destination can collide with one that moves there.
+            source.offerWithoutPreview();
         }
     }
 
     @Override
-    public void onChange(Runnable action) {
-        pathField.textField().textProperty().subscribe((_, _) -> action.run());
-        options.onChange(action);
-        setsTtls.selectedProperty().subscribe((_, _) -> action.run());
+    public boolean mayFindDeletes(Preview preview) {
+        return true;
     }
 
     @Override
-    public void onRefresh(Runnable action) {
-        refresh = action;
-        source.onChange(action);
+    public Texts words(Texts all) {
+        return storeAsKeys.isPresent() ? all.variant("import") : all;
     }
 
     @Override
-    public Optional<Callable<Differences>> comparisonTask(TreePlanner planner, String directory, Scope scope) {
+    public Optional<PreviewDialog.Source> source(TreePlanner planner, String directory, Scope scope) {
         Plan.Kind kind = setsTtls.isSelected() ? Plan.Kind.FROM_FILE_WITH_TTLS : Plan.Kind.FROM_FILE;
         ReadOptionsField.Input input = options.input();
         Optional<Bytes> selected = source.selected();
@@ -214,11 +252,12 @@ final class FileSide implements ComparisonSide {
         if (file.isEmpty() && text.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(() -> {
+        return Optional.of(progress -> {
             ImportSource keys = text.isPresent() ? reader.read(text.get()) : reader.read(file.orElseThrow());
             try {
-                return planner.compareFile(
-                        keys, withHints(input.parse(), file, selected), naming, directory, kind, scope);
+                ReadOptions reading = withHints(input.parse(), file, selected);
+                return new Preview(
+                        planner.withProgress(progress).compareFile(keys, reading, naming, directory, kind, scope), "");
             } catch (InvalidFileException e) {
                 // Here, the user can select a format instead of renaming the file.
                 throw e.fault() == InvalidFileException.Fault.UNKNOWN || e.fault() == InvalidFileException.Fault.SCRIPT
@@ -236,7 +275,22 @@ final class FileSide implements ComparisonSide {
     }
 
     @Override
-    public void suggestDirectory(StringProperty directory) {
+    public void attach(DifferencesDialog dialog, StringProperty target) {
+        directory = target;
+        refresh = () -> {
+            dialog.changed();
+            dialog.preview();
+        };
+        pathField.textField().textProperty().subscribe((_, _) -> dialog.changed());
+        options.onChange(dialog::changed);
+        setsTtls.setOnAction(_ -> refresh.run());
+        source.onChange(refresh);
+        storeAsKeys.ifPresent(store -> browse.getItems()
+                .add(Nodes.menuItem(texts.get("import.asKeys"), () -> chooseFilesAsKeys(dialog, store))));
+        suggestDirectory();
+    }
+
+    private void suggestDirectory() {
         String selected = destination(selectedDirectory);
         directory.subscribe(now -> Nodes.show(useSelected, !selected.isEmpty() && !now.equals(selected)));
         useSelected.setOnAction(_ -> {
@@ -286,11 +340,14 @@ final class FileSide implements ComparisonSide {
 
     @Override
     public String subject(String directory) {
-        return directory.isEmpty() ? TreePath.ROOT.toString() : directory;
+        String target = directory.isEmpty() ? TreePath.ROOT.toString() : directory;
+        String name =
+                pathField.path().map(file -> file.getFileName() + " \u2192 ").orElse("");
+        return storeAsKeys.isPresent() ? target : name + target;
     }
 
     @Override
     public String name() {
-        return "import";
+        return storeAsKeys.isPresent() ? "import" : "compare.file";
     }
 }

@@ -16,7 +16,6 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.paste.TabAddresses;
 import io.e3fx.app.session.KeyCounts;
-import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
@@ -32,7 +31,6 @@ import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import io.e3fx.launcher.cluster.KnownCluster;
-import io.e3fx.snapshot.recovery.RecoveryReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,8 +79,7 @@ public final class ImportExportTool implements Tool {
         panes.onLink(Link.ImportInto.class, link -> importFile(Optional.of(link.directory())));
         panes.onLink(Link.ImportText.class, link -> {
             panes.showKeys();
-            importText(
-                    link.text(), link.isScript() ? ImportReader.Format.COMMANDS : ImportReader.formatOf(link.text()));
+            importText(link);
         });
         commands.on(AppCommand.EXPORT, () -> export(KeyScope.of(page.cluster().selection())))
                 .on(AppCommand.IMPORT, () -> importFile(Optional.empty()))
@@ -98,7 +95,7 @@ public final class ImportExportTool implements Tool {
         commands.denyWhen(AppCommand.COMPARE_SELECTED, notComparable);
         panes.onLink(Link.Compare.class, link -> {
             panes.showKeys();
-            compare(link).send();
+            compare(link).preview();
         });
         if (page.cluster().session().past().isPresent()
                 && !page.cluster().session().isSnapshot()) {
@@ -106,13 +103,17 @@ public final class ImportExportTool implements Tool {
         }
     }
 
-    /** Includes the selected rows that were added after the shown revision, which other commands cannot act on. */
+    /** Includes what is selected or displayed but was added after the shown revision, which other commands cannot act on. */
     private List<TreePath> pathsToRestore() {
         ShownCluster cluster = page.cluster();
         List<TreePath> rows =
                 List.copyOf(cluster.keys().selectionProperty().get().keys());
-        return rows.size() > cluster.keys().selectedKeys().size()
-                ? Transfer.outermost(rows)
+        if (rows.size() > cluster.keys().selectedKeys().size()) {
+            return Transfer.outermost(rows);
+        }
+        Optional<TreePath> shown = cluster.keys().shownProperty().get();
+        return cluster.selection().isEmpty() && shown.isPresent()
+                ? List.of(shown.get())
                 : KeyScope.of(cluster.selection()).paths();
     }
 
@@ -133,32 +134,9 @@ public final class ImportExportTool implements Tool {
     }
 
     private void showRestore(ShownCluster from, List<TreePath> paths) {
-        // A partial recovery may lack keys that existed, so nothing shows that a key was added since.
-        boolean isPartial = from.session()
-                .snapshotSummary()
-                .flatMap(SnapshotSummary::report)
-                .filter(RecoveryReport::isPartial)
-                .isPresent();
-        // A snapshot may be of another cluster.
-        String extraKeys = from.session().isSnapshot() ? "restoreKeys.notInSnapshot" : "restoreKeys.added";
-        String message = page.context()
-                .texts()
-                .join(restoreMessage(from), page.text(isPartial ? "restoreKeys.partial" : extraKeys));
-        show(
-                new RestoreSide(from.session(), from.source(), paths, message),
-                isPartial ? Scope.SOURCE_ONLY : Scope.BOTH,
-                Activity.RESTORE);
-    }
-
-    private String restoreMessage(ShownCluster from) {
-        String source = page.host().title(from);
-        String target = page.host().title(page.cluster());
-        if (!(from.source() instanceof KeySource.Past past)) {
-            return page.text("restoreKeys.sentence", source, target);
-        }
-        return from.session().isSnapshot()
-                ? page.text("restoreKeys.snapshotPast", source, target, past.revision())
-                : page.text("restoreKeys.past", past.revision(), target);
+        RestoreSide side = new RestoreSide(page, from, paths);
+        show(side, side.isPartial() ? Scope.SOURCE_ONLY : Scope.BOTH, Activity.RESTORE)
+                .preview();
     }
 
     private void copyPuts(KeyScope scope) {
@@ -224,17 +202,28 @@ public final class ImportExportTool implements Tool {
         dialog.show();
     }
 
-    private void importText(String text, ImportReader.Format format) {
+    private void importText(Link.ImportText link) {
         if (page.safeguard().allows(Need.PUT)) {
-            importFile(Optional.empty()).paste(text, format);
+            ImportReader.Format format =
+                    link.isScript() ? ImportReader.Format.COMMANDS : ImportReader.formatOf(link.text());
+            importFile(Optional.empty()).paste(link.text(), format, link.directory());
         }
     }
 
     private FileSide importFile(Optional<TreePath> into) {
-        FileSide side = new FileSide(
-                page, into, TabAddresses.of(page.session().access().endpoints(), members.get()), operations::files);
+        FileSide side = new FileSide(page, into, addresses(), Optional.of(operations::files));
         show(side, Scope.SOURCE_ONLY, Activity.FILES);
         return side;
+    }
+
+    private void compareFile(String directory) {
+        Optional<TreePath> into =
+                Optional.of(page.session().access().path(directory)).filter(path -> !path.isRoot());
+        show(new FileSide(page, into, addresses(), Optional.empty()), Scope.BOTH, Activity.COMPARE);
+    }
+
+    private TabAddresses addresses() {
+        return TabAddresses.of(page.session().access().endpoints(), members.get());
     }
 
     private Optional<String> whyNotComparable() {
@@ -259,7 +248,7 @@ public final class ImportExportTool implements Tool {
                             page.cluster(),
                             paths.getLast().toString(),
                             paths.getFirst().toString()))
-                    .send();
+                    .preview();
         } else {
             new TwoKeysDialog(page, paths).show();
         }
@@ -280,7 +269,7 @@ public final class ImportExportTool implements Tool {
     private DifferencesDialog compare(Link.Compare sides) {
         return show(
                 new ClusterSide(
-                        page.cluster(), sides, page.host(), page.context().texts()),
+                        page.cluster(), sides, page.host(), page.context().texts(), this::compareFile),
                 Scope.BOTH,
                 Activity.COMPARE);
     }

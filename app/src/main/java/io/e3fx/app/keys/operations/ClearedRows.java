@@ -1,6 +1,5 @@
 package io.e3fx.app.keys.operations;
 
-import io.e3fx.keyspace.plan.Plan;
 import java.util.BitSet;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -29,13 +28,6 @@ public final class ClearedRows {
 
     public void select(BitSet some, boolean isSelected) {
         change(isSelected ? next -> next.andNot(some) : next -> next.or(some));
-    }
-
-    /** Clears the rows that need consent only since an edit, such as an identical key that would now lose its lease. */
-    public void followEdit(Plan before, Plan after) {
-        BitSet added = after.rowsNeedingConsent();
-        added.andNot(before.rowsNeedingConsent());
-        select(added, false);
     }
 
     private void change(Consumer<BitSet> change) {

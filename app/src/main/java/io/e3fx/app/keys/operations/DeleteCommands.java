@@ -87,7 +87,8 @@ public final class DeleteCommands {
         }
         JournaledKeys keys = access.asOneEntry(
                 new TaskLabel(Activity.WRITE, nodes.getFirst().path().toString()));
-        new DeleteDialog(page.host().window(), nodes, shown, keys, context, new DeleteDialog.Actions() {
+        DeleteDialog dialog =
+                new DeleteDialog(page.host().window(), nodes, shown, keys, context, new DeleteDialog.Actions() {
                     @Override
                     public void deleted(KeyNode key) {
                         operations.done(
@@ -121,7 +122,10 @@ public final class DeleteCommands {
                                 () -> {});
                         page.safeguard().beforeWriting(plan.size().growth(), delete, delete);
                     }
-                })
-                .show();
+                });
+        if (page.host().clusters().size() > 1) {
+            dialog.nameCluster(page.host().title(cluster));
+        }
+        dialog.show();
     }
 }

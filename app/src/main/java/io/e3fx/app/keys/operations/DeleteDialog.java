@@ -171,6 +171,11 @@ final class DeleteDialog extends RequestDialog {
         }
     }
 
+    /** Says which of several open clusters the keys are in. */
+    void nameCluster(String title) {
+        content().getChildren().addFirst(message(context.texts().get("delete.cluster", title)));
+    }
+
     @Override
     protected void send() {
         if (!isOneKey()) {

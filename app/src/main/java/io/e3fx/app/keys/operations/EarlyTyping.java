@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import javafx.beans.value.ObservableValue;
 import javafx.event.EventHandler;
 import javafx.event.EventType;
 import javafx.scene.AccessibleRole;
@@ -51,13 +52,13 @@ public final class EarlyTyping {
                 .isPresent();
     }
 
-    /** Holds the dialog's keys whenever its action is disabled, which it is while it waits for the cluster. */
-    public void follow(RequestDialog dialog) {
+    /** Holds the dialog's keys while it waits for the cluster. */
+    public void follow(RequestDialog dialog, ObservableValue<Boolean> waiting) {
         dialog.window().addEventFilter(WindowEvent.WINDOW_CLOSE_REQUEST, _ -> drop());
-        dialog.actionDisabled().subscribe((_, isWaiting) -> {
+        waiting.subscribe((_, isWaiting) -> {
             if (isWaiting) {
                 drop();
-                hold(dialog.window(), dialog.actionDisabled()::getValue);
+                hold(dialog.window(), waiting::getValue);
             }
         });
     }

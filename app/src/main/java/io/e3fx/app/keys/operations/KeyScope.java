@@ -8,6 +8,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.tree.Transfer;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * What an export, a comparison, a restore or a copy to another cluster reads: the selection, or the displayed directory
@@ -17,6 +18,7 @@ import java.util.List;
  * @param isDirectory whether it is exactly one directory
  */
 public record KeyScope(SelectedKeys selection, List<TreePath> paths, boolean isDirectory) {
+    private static final int MAX_NAMED = 3;
 
     /** Call it on the FX thread, when the command starts. */
     public static KeyScope of(SelectedKeys selection) {
@@ -31,6 +33,12 @@ public record KeyScope(SelectedKeys selection, List<TreePath> paths, boolean isD
     /** The innermost directory that holds all of the scope. */
     public TreePath directory() {
         return isDirectory ? paths.getFirst() : Transfer.commonAncestor(paths);
+    }
+
+    /** Names the first of some paths, and counts the others. */
+    public static String names(List<TreePath> paths, Texts texts) {
+        String first = paths.stream().limit(MAX_NAMED).map(TreePath::toString).collect(Collectors.joining(", "));
+        return paths.size() > MAX_NAMED ? first + " " + texts.get("transfer.more", paths.size() - MAX_NAMED) : first;
     }
 
     /** States the scope as a sentence. */

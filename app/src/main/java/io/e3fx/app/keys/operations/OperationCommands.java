@@ -344,7 +344,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                                 .orElseGet(() -> Transfer.samePath(
                                         samePlace, choices.initial().access().separator())),
                         typed.isPresent(),
-                        isOwn ? Optional.empty() : Optional.of(host.title(cluster)),
+                        clusters(from),
                         TransferDialog.Command.COPY_TO),
                 isOwn ? markingChanges(scope.selection()) : readingFrom(scope));
         dialog.offer(
@@ -352,6 +352,12 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 page.availability().denial(Need.PUT),
                 suggestion);
         dialog.show();
+    }
+
+    private Optional<TransferDialog.Clusters> clusters(ShownCluster from) {
+        return from.equals(cluster)
+                ? Optional.empty()
+                : Optional.of(new TransferDialog.Clusters(host.title(from), host.title(cluster)));
     }
 
     private TransferDialog.PlanSource readingFrom(KeyScope scope) {
@@ -385,19 +391,17 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                         sources,
                         pasteDestination(copied, directory),
                         true,
-                        copied.selection().cluster().equals(cluster)
-                                ? Optional.empty()
-                                : Optional.of(host.title(cluster)),
+                        clusters(copied.selection().cluster()),
                         TransferDialog.Command.OTHER),
                 paste);
     }
 
-    /** Pastes text from another program. */
-    public void paste(String text) {
+    /** Pastes text from another program. Its relative names go into the directory. */
+    public void paste(String text, TreePath directory) {
         if (text.isBlank()) {
             host.warn(text("paste.nothing"));
         } else {
-            host.follow(cluster, new Link.ImportText(text, false));
+            host.follow(cluster, new Link.ImportText(text, false, directory));
         }
     }
 
@@ -450,20 +454,21 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 importPlanner,
                 RestoreHazards.Check.at(cluster.access(), context.choices().encryption()),
                 context,
-                (plan, target) -> start(request, plan, target, typing));
+                (plan, destination, target) -> start(request, plan, destination, target, typing));
         if (TransferResult.opensKey(cluster, request)) {
-            typing.follow(dialog);
+            typing.follow(dialog, dialog.isReading());
         }
         return dialog;
     }
 
-    private void start(TransferDialog.Request request, Plan plan, TreePath target, EarlyTyping typing) {
+    private void start(
+            TransferDialog.Request request, Plan plan, TreePath destination, TreePath target, EarlyTyping typing) {
         TaskLabel label = new TaskLabel(
                 request.activity(),
                 request.sources().getFirst()
                         + (request.isDestinationFullPath() ? " \u2192 " : ", \u2026 \u2192 ")
-                        + request.targetCluster().map(title -> title + " ").orElse("")
-                        + (request.isDestinationFullPath() ? target : target.parent()));
+                        + request.clusters().map(both -> both.target() + " ").orElse("")
+                        + destination);
         if (request.activity() == Activity.MOVE) {
             changes.noteMove(request.sources(), target);
         }

@@ -68,12 +68,16 @@ public final class PlanWarnings {
         int unrenewed = plan.unrenewedCount();
         int detached = plan.kind().isRestore() ? 0 : plan.detachedCount();
         int changed = plan.changedLeaseCount();
+        int modified = plan.modifiedRows().cardinality();
+        int lost = plan.lostBytesRows().cardinality();
         boolean isChangeExplained = changed == plan.leasesNeedingConsent().taken();
         int kept = plan.keptTtlCount();
         int ignored = plan.ignoredTtlCount();
         return texts.join(
                 unreadable(plan, texts),
                 plan.with(OnExisting.OVERWRITE).size().warning(texts).orElse(""),
+                modified == 0 ? "" : texts.get("modified.deselected", modified),
+                lost == 0 ? "" : texts.get("plan.lostBytes", lost),
                 kept == 0 ? "" : texts.get("plan.keptLeases", kept),
                 ignored == 0 ? "" : texts.get("plan.ignoredTtls", ignored),
                 unrenewed == 0 ? "" : texts.get("plan.unrenewed", unrenewed),

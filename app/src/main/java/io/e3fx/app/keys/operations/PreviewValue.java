@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyEvent;
@@ -63,7 +62,6 @@ public final class PreviewValue extends VBox implements AutoCloseable {
     private Optional<Shown> shown = Optional.empty();
     private char separator = TreePath.SLASH;
     private boolean prefersValue;
-    private boolean offersEditing;
 
     /** Creates the view without a row. */
     public PreviewValue(EditedValues edits, PageContext context) {
@@ -91,17 +89,6 @@ public final class PreviewValue extends VBox implements AutoCloseable {
                 .subscribe((_, _) -> context.background().mailbox().post(this::updateEditable)));
         subscriptions.add(edits.editsProperty().subscribe((_, _) -> showStatus()));
         clear();
-    }
-
-    /** Sets whether the preview has values that can be edited, which a hint then says. */
-    public void offerEditing(boolean isOffered) {
-        offersEditing = isOffered;
-        showStatus();
-    }
-
-    /** Whether a row is shown. */
-    public ObservableValue<Boolean> showsRow() {
-        return comparison.visibleProperty().or(editorBox.visibleProperty());
     }
 
     public void clear() {
@@ -210,14 +197,8 @@ public final class PreviewValue extends VBox implements AutoCloseable {
     }
 
     private void showStatus() {
-        boolean showsRow = comparison.isVisible() || editorBox.isVisible();
-        status.setText(
-                edits.isEmpty()
-                        ? ui.text("hint")
-                        : ui.text("edited", edits.get().size()));
-        Nodes.show(discard, !edits.isEmpty());
-        Nodes.show(discard.getParent(), !edits.isEmpty() || (offersEditing && !showsRow));
-        Nodes.show(this, showsRow || discard.getParent().isVisible());
+        status.setText(ui.text("edited", edits.get().size()));
+        Nodes.show(discard.getParent(), !edits.isEmpty());
     }
 
     /**

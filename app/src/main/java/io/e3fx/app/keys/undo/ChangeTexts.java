@@ -9,6 +9,7 @@ import io.e3fx.app.ui.diff.ChangeText;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -69,7 +70,14 @@ public final class ChangeTexts {
 
     /** Returns the title of a running task. */
     public String task(TaskLabel label) {
-        return texts.get("activity." + label.activity(), label.subject());
+        return texts.get(ofSubject("activity.", label), label.subject());
+    }
+
+    /** The root is not named as a path. */
+    private String ofSubject(String prefix, TaskLabel label) {
+        String name = prefix + label.activity();
+        boolean isRoot = label.subject().equals(TreePath.ROOT.toString());
+        return isRoot && texts.has(name + ".root") ? name + ".root" : name;
     }
 
     /** Returns the title of a journal entry. The journal labels the delete of a single key as a write. */
@@ -87,6 +95,10 @@ public final class ChangeTexts {
 
     /** Names a task and its result. The verb is omitted from the name if the result has it. */
     public String result(TaskLabel label, TaskReport report) {
+        String sentence = ofSubject("result.", label);
+        if (report.isAllDone() && report.doneCount() > 0 && texts.has(sentence)) {
+            return texts.get(sentence, report.applied().doneText(texts), label.subject());
+        }
         boolean repeatsVerb =
                 label.activity() == TaskLabel.Activity.DELETE || label.activity() == TaskLabel.Activity.MOVE;
         return repeatsVerb && report.doneCount() > 0

@@ -205,7 +205,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
                         openCreated(kind, path, typing);
                     }
                 });
-        typing.follow(dialog);
+        typing.follow(dialog, dialog.actionDisabled());
         return dialog;
     }
 

@@ -176,7 +176,8 @@ final class TreeMenu {
         clipboard
                 .takeFor(cluster)
                 .ifPresentOrElse(
-                        keys -> operations.paste(keys, directory), () -> operations.paste(TreeClipboard.text()));
+                        keys -> operations.paste(keys, directory),
+                        () -> operations.paste(TreeClipboard.text(), directory));
     }
 
     /** Other programs get the rows of a table, and otherwise the paths. */

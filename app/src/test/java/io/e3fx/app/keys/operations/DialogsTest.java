@@ -166,7 +166,7 @@ class DialogsTest {
                         (transfer, _) -> planner.plan(keys, transfer),
                         RestoreHazards.Check.NONE,
                         context,
-                        (_, _) -> {})
+                        (_, _, _) -> {})
                 .show());
         var path = robot.lookup("#transfer-place").queryTextInputControl();
         robot.clickOn(path);
@@ -277,11 +277,11 @@ class DialogsTest {
         Files.writeString(folder.resolve("a"), "1");
         Files.writeString(folder.resolve("b"), "2");
         List<Plan> started = drop(robot, folder, TreePath.of("/d"));
-        robot.interact(() -> robot.lookup("#plan-items").query().getScene().snapshot(null));
-        CheckBox first = robot.lookup("#plan-items .check-box")
-                .match((Node box) -> box.getAccessibleText().endsWith("/a"))
-                .query();
-        robot.interact(first::fire);
+        robot.interact(
+                () -> robot.lookup("#differences-table").query().getScene().snapshot(null));
+        Node table = robot.lookup("#differences-table").query();
+        robot.interact(table::requestFocus);
+        robot.type(KeyCode.SPACE);
         Button action = robot.lookup("#dialog-action").queryButton();
         assertThat(action.getText()).isEqualTo("Copy 1 key");
         robot.interact(action::fire);
@@ -296,8 +296,7 @@ class DialogsTest {
         List<Plan> started = drop(robot, binary, TreePath.of("/d"));
         Button action = robot.lookup("#dialog-action").queryButton();
         assertThat(action.getText()).isEqualTo("No changes");
-        robot.clickOn(action);
-        assertThat(robot.lookup("#transfer-place").tryQuery()).isEmpty();
+        assertThat(action.isDisabled()).isTrue();
         assertThat(started).isEmpty();
     }
 
@@ -331,7 +330,7 @@ class DialogsTest {
                         (transfer, progress) -> planner.plan(transfer, files.read(transfer, _ -> {})),
                         RestoreHazards.Check.NONE,
                         context,
-                        (plan, _) -> started.add(plan))
+                        (plan, _, _) -> started.add(plan))
                 .show());
         return started;
     }

@@ -31,12 +31,21 @@ import java.util.stream.Stream;
  * that exist only at the destination. As in a {@link Plan}, only reading a difference blocks. Immutable.
  */
 public final class Differences implements AutoCloseable {
+    /**
+     * The keys that exist only at the destination.
+     *
+     * @param uncertainRows those that may also exist at the source
+     * @param leasedRows the others that have a lease or a TTL
+     */
+    private record Extras(List<PlanItem<KeyEntry>> keys, long keyBytes, BitSet uncertainRows, BitSet leasedRows) {
+        static final Extras NONE = new Extras(List.of(), 0, new BitSet(), new BitSet());
+    }
+
     private final Plan plan;
     private final List<PlanItem<KeyEntry>> puts;
-    private final List<PlanItem<KeyEntry>> extras;
-    private final long extraKeyBytes;
-    private final BitSet uncertainRows;
+    private final Extras extras;
     private final BitSet blankedRows;
+    private final boolean isTransfer;
     private final int[] rowsByKey;
     private final Losses losses;
     private final FileTraits traits;
@@ -48,22 +57,21 @@ public final class Differences implements AutoCloseable {
 
     /** Creates such a comparison with a file. */
     public Differences(Plan plan, Losses losses, FileTraits traits) {
-        this(plan, List.of(), 0, new BitSet(), IntStream.range(0, plan.keyCount()), losses, traits);
+        this(plan, Extras.NONE, IntStream.range(0, plan.keyCount()), losses, traits, false);
+    }
+
+    /** Returns the differences of a copy or a move. It overwrites only what the user selects, and keeps empty v2 directories. */
+    public static Differences ofTransfer(Plan plan) {
+        return new Differences(
+                plan, Extras.NONE, IntStream.range(0, plan.keyCount()), Losses.NONE, FileTraits.NONE, true);
     }
 
     private Differences(
-            Plan plan,
-            List<PlanItem<KeyEntry>> extras,
-            long extraKeyBytes,
-            BitSet uncertainRows,
-            IntStream rowsByKey,
-            Losses losses,
-            FileTraits traits) {
+            Plan plan, Extras extras, IntStream rowsByKey, Losses losses, FileTraits traits, boolean isTransfer) {
         this.plan = plan;
         this.puts = plan.puts();
         this.extras = extras;
-        this.extraKeyBytes = extraKeyBytes;
-        this.uncertainRows = uncertainRows;
+        this.isTransfer = isTransfer;
         this.rowsByKey = rowsByKey.toArray();
         this.losses = losses;
         this.traits = traits;
@@ -74,8 +82,7 @@ public final class Differences implements AutoCloseable {
         plan = edited;
         puts = edited.puts();
         extras = other.extras;
-        extraKeyBytes = other.extraKeyBytes;
-        uncertainRows = other.uncertainRows;
+        isTransfer = other.isTransfer;
         rowsByKey = other.rowsByKey;
         losses = other.losses;
         traits = other.traits;
@@ -122,6 +129,7 @@ public final class Differences implements AutoCloseable {
         List<PlanItem<KeyEntry>> found = files.create(new PlanItemCodec());
         long keyBytes = 0;
         BitSet uncertain = new BitSet();
+        BitSet leased = new BitSet();
         IntStream.Builder order = IntStream.builder();
         int row = 0;
         Optional<Key> target = target(row);
@@ -134,13 +142,16 @@ public final class Differences implements AutoCloseable {
             if (!target.equals(Optional.of(key.target())) && !directories.contains(key.target())) {
                 order.add(puts.size() + found.size());
                 uncertain.set(puts.size() + found.size(), key.blocker().isPresent());
+                leased.set(
+                        puts.size() + found.size(),
+                        key.blocker().isEmpty() && key.source().expires());
                 found.add(key);
                 keyBytes += key.target().bytes().size();
             }
         }
         IntStream.range(row, puts.size()).forEach(order);
-        return new Differences(
-                plan.withUnreadableTargets(unreadable), found, keyBytes, uncertain, order.build(), losses, traits);
+        Extras all = new Extras(found, keyBytes, uncertain, leased);
+        return new Differences(plan.withUnreadableTargets(unreadable), all, order.build(), losses, traits, isTransfer);
     }
 
     private Optional<Key> target(int row) {
@@ -181,20 +192,35 @@ public final class Differences implements AutoCloseable {
             case SAME -> rows.or(plan.rows(TargetState.SAME));
             case BLOCKED -> {
                 rows.or(plan.rows(TargetState.BLOCKED));
-                rows.or(uncertainRows);
+                rows.or(extras.uncertainRows());
             }
             case ONLY_IN_TARGET -> {
                 rows.set(puts.size(), rowsByKey.length);
-                rows.andNot(uncertainRows);
+                rows.andNot(extras.uncertainRows());
             }
         }
         return rows;
     }
 
-    /** Returns the rows that are applied only if the user selects them: deletions, blanked values, some leased keys. */
+    /** Returns the rows that are applied only if the user selects them. */
     public BitSet optionalRows() {
-        BitSet rows = rows(Kind.ONLY_IN_TARGET);
-        rows.or(plan.rowsNeedingConsent());
+        BitSet rows = rows(isTransfer ? Kind.CHANGED : Kind.ONLY_IN_TARGET);
+        rows.or(leasedRows());
+        rows.or(doubtfulRows());
+        return rows;
+    }
+
+    /** Returns the rows that change a key's lease, restore a key whose lease is gone, or delete a key that has one. */
+    public BitSet leasedRows() {
+        BitSet rows = plan.rowsNeedingConsent();
+        rows.or(extras.leasedRows());
+        return rows;
+    }
+
+    /** Returns the puts whose source has changed since it was shown, may have lost bytes, or may only be omitted. */
+    public BitSet doubtfulRows() {
+        BitSet rows = plan.modifiedRows();
+        rows.or(plan.lostBytesRows());
         rows.or(blankedRows);
         return rows;
     }
@@ -203,7 +229,7 @@ public final class Differences implements AutoCloseable {
         if (row < puts.size()) {
             return difference(puts.get(row));
         }
-        PlanItem<KeyEntry> extra = extras.get(row - puts.size());
+        PlanItem<KeyEntry> extra = extras.keys().get(row - puts.size());
         Kind kind = extra.blocker().isPresent() ? Kind.BLOCKED : Kind.ONLY_IN_TARGET;
         return new KeyDifference(
                 extra.target(), kind, Optional.of(extra.source()), Optional.empty(), extra.blocker(), Optional.empty());
@@ -223,13 +249,19 @@ public final class Differences implements AutoCloseable {
 
     /** Returns the plan that applies all differences except those in the given rows. */
     public Plan planWithout(BitSet cleared) {
+        if (isTransfer) {
+            return plan.without(cleared).with(OnExisting.OVERWRITE);
+        }
         BitSet selected = cleared.get(0, rowsByKey.length);
         selected.flip(0, rowsByKey.length);
         BitSet deleted = rows(Kind.ONLY_IN_TARGET);
         deleted.and(selected);
         Supplier<List<Write>> deletes = () -> LazyList.of(
-                deleted.stream(), row -> extras.get(row - puts.size()).source().deleteIfUnchanged());
-        Growth growth = Growth.ofDeletes(deleted.cardinality(), extraKeyBytes / Math.max(1, extras.size()));
+                deleted.stream(),
+                row -> extras.keys().get(row - puts.size()).source().deleteIfUnchanged());
+        Growth growth = Growth.ofDeletes(
+                deleted.cardinality(),
+                extras.keyBytes() / Math.max(1, extras.keys().size()));
         return plan.only(
                 selected, new PlannedDeletes(deletes, deleted.cardinality(), 0, Optional.empty(), growth, false));
     }

@@ -1,6 +1,5 @@
 package io.e3fx.keyspace.plan;
 
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Write;
@@ -423,13 +422,9 @@ public final class Plan implements AutoCloseable {
         return puts.index().valueBytes(puts.selected());
     }
 
-    /**
-     * Returns the source keys whose values may be corrupt, because a v2 response replaces invalid UTF-8 with U+FFFD.
-     */
-    public List<Key> keysWithLostBytes() {
-        return LazyList.of(
-                puts.rows(Mark.LOST_BYTES).stream(),
-                row -> puts.all().puts().get(row).source().key());
+    /** Returns the rows whose values may be corrupt, because a v2 response replaces invalid UTF-8 with U+FFFD. */
+    public BitSet lostBytesRows() {
+        return puts.rows(Mark.LOST_BYTES);
     }
 
     /**
@@ -440,7 +435,7 @@ public final class Plan implements AutoCloseable {
         return keyCount() + puts.directories().size() == 1
                 && (keyCount() == 0 || !hasPrefixes())
                 && count(TargetState.FREE) == 1
-                && keysWithLostBytes().isEmpty()
+                && lostBytesRows().isEmpty()
                 && unreadable().files().isEmpty()
                 && unrenewedCount() == 0
                 && modifiedRows.isEmpty()

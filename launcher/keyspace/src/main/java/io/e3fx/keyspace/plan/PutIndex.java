@@ -94,10 +94,13 @@ final class PutIndex {
                 .filter(key -> key.lease() != 0 && !origin.sharesLease(source, key))
                 .isPresent();
         mark(row, Mark.VACATED, origin.isVacated(item));
+        boolean mayBeFromV2 = !trees.isEmpty() && !origin.kind().isFromFile();
         mark(
                 row,
                 Mark.LOST_BYTES,
-                !trees.isEmpty() && source.value().filter(LostBytes::areIn).isPresent());
+                mayBeFromV2
+                        && item.isWritable()
+                        && source.value().filter(LostBytes::areIn).isPresent());
         mark(row, Mark.UNRENEWED, origin.kind() == Plan.Kind.IMPORT && item.isWritable() && source.lease() != 0);
         mark(row, Mark.DETACHED, item.isWritable() && hasOtherLease && !origin.keepsTtl(item));
         mark(row, Mark.CHANGES_LEASE, origin.changesLease(item));

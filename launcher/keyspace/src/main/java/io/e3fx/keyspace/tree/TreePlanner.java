@@ -191,12 +191,14 @@ public final class TreePlanner {
         SourceDirectory source = SourceDirectory.of(contents, contents.entries(), prefix, naming.separator(), options);
         KeyNaming.Wanted wanted = naming.wanted(contents, source, prefix, top, clock.instant());
         WantedEntries entries = new WantedEntries(List.of(wanted.subtree()), List.of());
+        boolean isRelative = directory.isBlank()
+                && contents.entries().stream().noneMatch(entry -> entry.name().has(0, naming.separator()));
         return DiskLists.fill(files -> {
             Plan plan = plan(Transfer.to(kind, top, top), entries, clock.instant(), files);
             Differences found = new Differences(
                     plan,
                     contents.losses().plus(wanted.losses()),
-                    new FileTraits(!contents.listEnds().isEmpty(), false, source));
+                    new FileTraits(!contents.listEnds().isEmpty(), isRelative, source));
             return scope == Scope.BOTH ? withFileDestination(found, naming, directory, wanted.mayOmit(), files) : found;
         });
     }

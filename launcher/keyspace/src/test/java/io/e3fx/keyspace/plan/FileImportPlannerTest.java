@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.tree.FileImportPlanner;
-import io.e3fx.keyspace.tree.PlanRows;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.testkit.KitKeys;
@@ -47,8 +48,8 @@ class FileImportPlannerTest {
         Files.writeString(folder.resolve("a.json"), "{}");
         keys.put("/t/a.json", "old");
         Plan plan = plan("d", "a.json");
-        assertThat(PlanRows.of(plan, '/'))
-                .extracting(row -> row.target() + " " + row.item().targetState())
+        assertThat(items(plan))
+                .extracting(row -> row.target() + " " + row.targetState())
                 .containsExactlyInAnyOrder("/t/d FREE", "/t/d/inside FREE", "/t/a.json TAKEN");
         assertThat(plan.unreadable().files()).isEmpty();
     }
@@ -59,7 +60,7 @@ class FileImportPlannerTest {
         Files.writeString(folder.resolve("ten"), "0123456789");
         Files.writeString(folder.resolve("eleven"), "0123456789x");
         Plan plan = plan("bytes", "ten", "eleven", "missing");
-        assertThat(PlanRows.of(plan, '/')).extracting(PlanRows.Row::target).containsExactly(TreePath.of("/t/ten"));
+        assertThat(items(plan)).extracting(PlanItem::target).containsExactly(Key.of("/t/ten"));
         assertThat(plan.unreadable().files()).containsExactlyInAnyOrder("bytes", "eleven", "missing");
     }
 
@@ -77,7 +78,7 @@ class FileImportPlannerTest {
         Files.writeString(Files.createDirectories(folder.resolve("d/.git")).resolve("HEAD"), "ref");
         Files.writeString(folder.resolve("d/.DS_Store"), "");
         Plan plan = plan("d");
-        assertThat(PlanRows.of(plan, '/')).extracting(PlanRows.Row::target).containsExactly(TreePath.of("/t/d"));
+        assertThat(items(plan)).extracting(PlanItem::target).containsExactly(Key.of("/t/d"));
         assertThat(plan.unreadable().files()).containsExactlyInAnyOrder("d/.git", "d/.DS_Store");
     }
 
@@ -89,7 +90,7 @@ class FileImportPlannerTest {
         Files.createSymbolicLink(folder.resolve("d/..data"), data.getFileName());
         Files.createSymbolicLink(folder.resolve("d/db"), Path.of("..data/db"));
         Plan plan = plan("d");
-        assertThat(PlanRows.of(plan, '/'))
+        assertThat(items(plan))
                 .map(row -> row.target().toString())
                 .containsExactlyInAnyOrder("/t/d", "/t/d/db", "/t/d/db/port");
         assertThat(plan.unreadable().files()).isEmpty();
@@ -123,5 +124,11 @@ class FileImportPlannerTest {
         FileImportPlanner planImport = new FileImportPlanner(files, LIMITS);
         Transfer transfer = Transfer.into(Plan.Kind.IMPORT, planImport.names(), TreePath.of("/t"), '/');
         return new TreePlanner(keys, LIMITS, kit.clock()).plan(transfer, planImport.read(transfer, _ -> {}));
+    }
+
+    /** The directories and the puts of a plan. */
+    private static List<PlanItem<?>> items(Plan plan) {
+        return Stream.<PlanItem<?>>concat(plan.targets().directories().stream(), plan.puts().stream())
+                .toList();
     }
 }

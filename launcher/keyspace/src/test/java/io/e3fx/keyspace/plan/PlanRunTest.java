@@ -112,8 +112,8 @@ class PlanRunTest {
         keys.put("/b/k", "old");
         keys.put("/b/d", "a key where a directory shall be");
         Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
-        assertThat(PlanRows.of(plan, '/'))
-                .extracting(row -> row.target() + " " + row.item().targetState())
+        assertThat(items(plan))
+                .extracting(row -> row.target() + " " + row.targetState())
                 .containsExactlyInAnyOrder("/b MERGED", "/b/k TAKEN", "/b/d BLOCKED", "/b/d/x BLOCKED");
         assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
                 .containsExactlyInAnyOrder(
@@ -130,7 +130,7 @@ class PlanRunTest {
         assertThat(plan.puts()).extracting(PlanItem::target).containsExactly(Key.of("/b/d/k"));
         assertThat(plan.targets()).isInstanceOf(Targets.Flat.class);
         assertThat(plan.canSkipPreview()).isFalse();
-        assertThat(PlanRows.of(plan, '/')).extracting(PlanRows.Row::target).containsExactly(TreePath.of("/b/d/k"));
+        assertThat(items(plan)).extracting(PlanItem::target).containsExactly(Key.of("/b/d/k"));
     }
 
     @Test
@@ -139,8 +139,8 @@ class PlanRunTest {
         keys.put("/x/k", "1");
         keys.put("/a", "a key");
         Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/x"), TreePath.of("/a/b/c")));
-        assertThat(PlanRows.of(plan, '/'))
-                .allSatisfy(row -> assertThat(row.item().blocker().map(TaskFailure.Blocked::cause))
+        assertThat(items(plan))
+                .allSatisfy(row -> assertThat(row.blocker().map(TaskFailure.Blocked::cause))
                         .contains(Key.of("/a")));
         assertThat(plan.count(PlanItem.TargetState.BLOCKED)).isEqualTo(2);
     }
@@ -251,7 +251,7 @@ class PlanRunTest {
     void v2PlanningFailsAboveKeyLimitOrByteLimit() throws Exception {
         keys.use(ApiVersion.V2);
         keys.putMany(9, i -> "/a/" + i, "");
-        assertThat(PlanRows.of(plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b"))), '/'))
+        assertThat(items(plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")))))
                 .hasSize(10);
         keys.put("/c", "");
         Transfer both = Transfer.into(Kind.COPY, List.of(TreePath.of("/a"), TreePath.of("/c")), TreePath.of("/t"), '/');
@@ -272,7 +272,9 @@ class PlanRunTest {
         keys.put("/a/k", "x\uFFFD");
         keys.put("/a/l", "x");
         Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
-        assertThat(plan.keysWithLostBytes()).containsExactly(Key.of("/a/k"));
+        assertThat(plan.lostBytesRows().stream().mapToObj(plan.puts()::get))
+                .extracting(put -> put.source().key())
+                .containsExactly(Key.of("/a/k"));
         assertThat(plan.canSkipPreview()).isFalse();
         assertThat(plan.count(TargetState.FREE)).isEqualTo(3);
     }
@@ -361,9 +363,9 @@ class PlanRunTest {
         keys.put("/b", "taken");
         Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
         assertThat(plan.puts()).extracting(PlanItem::target).containsExactlyInAnyOrder(Key.of("/b"), Key.of("/b/k"));
-        assertThat(PlanRows.of(plan, '/'))
-                .extracting(row -> row.target().label() + " " + row.item().targetState())
-                .containsExactly("/b TAKEN", "k FREE");
+        assertThat(items(plan))
+                .extracting(row -> row.target() + " " + row.targetState())
+                .containsExactly("/b TAKEN", "/b/k FREE");
     }
 
     /** Omits directories, which only v2 writes. */
@@ -371,5 +373,11 @@ class PlanRunTest {
         Map<Effect, Integer> counts = new HashMap<>(tally.counts());
         counts.remove(Effect.DIRECTORY);
         return counts;
+    }
+
+    /** The directories and the puts of a plan. */
+    private static List<PlanItem<?>> items(Plan plan) {
+        return Stream.<PlanItem<?>>concat(plan.targets().directories().stream(), plan.puts().stream())
+                .toList();
     }
 }

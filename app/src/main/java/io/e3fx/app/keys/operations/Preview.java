@@ -1,0 +1,98 @@
+package io.e3fx.app.keys.operations;
+
+import io.e3fx.app.format.ValueChange;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.KeyDifference;
+import io.e3fx.keyspace.plan.KeyDifference.Kind;
+import io.e3fx.keyspace.plan.ValueEdit;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a source offers in a preview. Immutable.
+ *
+ * @param note what the user should know about the source; may be empty
+ * @param rowNotes what the user should know about single rows
+ * @param doubtful the rows that the source does not vouch for. They form a group that is cleared at first.
+ */
+public record Preview(Differences differences, String note, Map<Integer, String> rowNotes, BitSet doubtful) {
+    /** The rows that one check box selects. A row is in at most one group. */
+    enum Group {
+        CREATE,
+        OVERWRITE,
+        DELETE,
+        DOUBTFUL,
+        LEASED
+    }
+
+    public Preview(Differences differences, String note) {
+        this(differences, note, Map.of(), new BitSet());
+    }
+
+    Preview withEdits(Collection<ValueEdit> edits) {
+        return new Preview(differences.withEdits(edits), note, rowNotes, doubtful);
+    }
+
+    /** Returns the rows that are cleared at first. */
+    BitSet optionalRows() {
+        BitSet rows = differences.optionalRows();
+        rows.or(doubtful);
+        return rows;
+    }
+
+    BitSet rows(Group group) {
+        BitSet leased = differences.leasedRows();
+        BitSet doubts = differences.doubtfulRows();
+        doubts.or(doubtful);
+        doubts.andNot(differences.rows(Kind.SAME));
+        doubts.andNot(differences.rows(Kind.BLOCKED));
+        return switch (group) {
+            case CREATE -> without(differences.rows(Kind.NEW), leased, doubts);
+            case OVERWRITE -> without(differences.rows(Kind.CHANGED), leased, doubts);
+            case DELETE -> without(differences.rows(Kind.ONLY_IN_TARGET), leased, doubts);
+            case DOUBTFUL -> without(doubts, leased);
+            case LEASED -> leased;
+        };
+    }
+
+    private static BitSet without(BitSet rows, BitSet... others) {
+        Stream.of(others).forEach(rows::andNot);
+        return rows;
+    }
+
+    boolean hasChanges() {
+        return Stream.of(Kind.values()).filter(Kind::isApplicable).anyMatch(kind -> count(kind) > 0);
+    }
+
+    int count(Kind kind) {
+        return differences.rows(kind).cardinality();
+    }
+
+    /** Counts the changed values that differ only in order or spacing. Blocks. */
+    int countLayouts() throws InterruptedException {
+        BitSet changed = differences.rows(Kind.CHANGED);
+        int count = 0;
+        for (int row = changed.nextSetBit(0); row >= 0; row = changed.nextSetBit(row + 1)) {
+            if (Thread.interrupted()) {
+                differences.close();
+                throw new InterruptedException();
+            }
+            if (isOnlyLayout(differences.get(row))) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    /** A key that expires does not count, because its lease or TTL may differ too. */
+    private static boolean isOnlyLayout(KeyDifference row) {
+        Optional<Bytes> current = row.current().filter(key -> !key.expires()).flatMap(KeyEntry::value);
+        Optional<Bytes> wanted = row.wanted().filter(key -> !key.expires()).flatMap(KeyEntry::value);
+        return current.isPresent() && wanted.isPresent() && ValueChange.isOnlyLayout(current.get(), wanted.get());
+    }
+}

@@ -1,0 +1,159 @@
+package io.e3fx.app.keys.operations;
+
+import io.e3fx.app.keys.operations.Preview.Group;
+import io.e3fx.app.ui.Background;
+import io.e3fx.keyspace.disk.LazyList;
+import io.e3fx.keyspace.kubernetes.RestoreHazards;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.KeyDifference.Kind;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.TaskFailure.Blocked;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/** Holds a preview with the user's selection and edits, and releases its files. Confined to the FX thread. */
+final class PreviewModel implements AutoCloseable {
+    /**
+     * A preview as it was read.
+     *
+     * @param rows the row numbers in the order of the table, which ends with the identical keys
+     * @param layoutCount how many of the changed values differ only in order or spacing
+     */
+    record Found(
+            Preview preview,
+            List<Integer> rows,
+            int layoutCount,
+            Optional<Blocked> firstBlocker,
+            RestoreHazards hazards) {
+        /** Blocks. */
+        static Found of(Preview preview, RestoreHazards.Check hazards) throws InterruptedException {
+            Differences differences = preview.differences();
+            int blocked = differences.rows(Kind.BLOCKED).nextSetBit(0);
+            return new Found(
+                    preview,
+                    LazyList.of(differences.rowsByKind(), row -> row),
+                    preview.countLayouts(),
+                    blocked < 0 ? Optional.empty() : differences.get(blocked).blocker(),
+                    hazards.of(differences.plan()));
+        }
+    }
+
+    private final Background background;
+    private final ClearedRows cleared = new ClearedRows();
+    private final EditedValues edits = new EditedValues();
+    private final ReadOnlyObjectWrapper<Optional<Found>> found = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<Preview>> edited = new ReadOnlyObjectWrapper<>(Optional.empty());
+
+    /** The edited rows that were cleared until their first edit. */
+    private final BitSet selectedByEdit = new BitSet();
+
+    private boolean isTaken;
+
+    PreviewModel(Background background) {
+        this.background = background;
+        edits.editsProperty().addListener((_, before, now) -> applyEdits(before.keySet(), now.keySet()));
+    }
+
+    EditedValues edits() {
+        return edits;
+    }
+
+    ClearedRows cleared() {
+        return cleared;
+    }
+
+    ReadOnlyObjectProperty<Optional<Found>> foundProperty() {
+        return found.getReadOnlyProperty();
+    }
+
+    /** The preview with the user's edits. */
+    ReadOnlyObjectProperty<Optional<Preview>> editedProperty() {
+        return edited.getReadOnlyProperty();
+    }
+
+    /** Replaces the preview, and starts with its default selection. */
+    void show(Optional<Found> next) {
+        close();
+        selectedByEdit.clear();
+        edited.set(next.map(Found::preview));
+        cleared.set(next.map(now -> now.preview().optionalRows()).orElseGet(BitSet::new));
+        found.set(next);
+    }
+
+    /** Shows the same source with the keys that it lacks. The selection stays, unless a put has changed its group. */
+    void extend(Found next) {
+        Preview before = edited.get().orElseThrow();
+        int putCount = before.differences().plan().keyCount();
+        BitSet clearedPuts = cleared.get().get(0, putCount);
+        boolean hasSamePuts = putCount == next.preview().differences().plan().keyCount()
+                && Stream.of(Group.values())
+                        .allMatch(group ->
+                                next.preview().rows(group).get(0, putCount).equals(before.rows(group)));
+        show(Optional.of(next));
+        if (hasSamePuts) {
+            BitSet rows = next.preview().optionalRows();
+            rows.clear(0, putCount);
+            rows.or(clearedPuts);
+            cleared.set(rows);
+        }
+    }
+
+    /** An edit selects its row, unless that would change a lease, and discarding the edit clears the row again. */
+    private void applyEdits(Set<Integer> before, Set<Integer> now) {
+        if (edited.get().isEmpty()) {
+            return;
+        }
+        Preview next = found.get().orElseThrow().preview().withEdits(edits.get());
+        BitSet leased = next.rows(Group.LEASED);
+        BitSet rows = (BitSet) cleared.get().clone();
+        for (int row : now) {
+            if (!before.contains(row) && !leased.get(row)) {
+                selectedByEdit.set(row, rows.get(row));
+                rows.clear(row);
+            }
+        }
+        for (int row : before) {
+            if (!now.contains(row) && selectedByEdit.get(row)) {
+                rows.set(row);
+            }
+        }
+        // An identical key may lose its lease only since the edit.
+        leased.andNot(edited.get().orElseThrow().rows(Group.LEASED));
+        rows.or(leased);
+        edited.set(Optional.of(next));
+        cleared.set(rows);
+    }
+
+    void select(Group group, boolean isSelected) {
+        edited.get().ifPresent(preview -> cleared.select(preview.rows(group), isSelected));
+    }
+
+    /** Returns the plan that applies the selected rows; absent if it would change nothing. */
+    Optional<Plan> plan() {
+        return edited.get()
+                .map(preview -> preview.differences().planWithout(cleared.get()))
+                .filter(plan -> !plan.tally().equals(KeyTally.NONE));
+    }
+
+    /** Like {@link #plan}, but the plan outlives this model, and the caller must close it. */
+    Optional<Plan> takePlan() {
+        Optional<Plan> plan = plan();
+        isTaken = plan.isPresent();
+        return plan;
+    }
+
+    @Override
+    public void close() {
+        if (!isTaken) {
+            edited.get().ifPresent(preview -> background.execute(preview.differences()::close));
+        }
+        edited.set(Optional.empty());
+        edits.clear();
+    }
+}

@@ -125,7 +125,7 @@ class AppLocalClusterIT {
                 () -> driver.count(".member-chip.down") == 0 && driver.count(".member-chip.degraded") == 0);
 
         driver.click("#stop-all");
-        driver.await("the cluster is shown as stopped", () -> driver.showsPartly("local cluster is stopped"));
+        driver.await("the cluster is shown as stopped", () -> driver.showsPartly(" is stopped"));
         driver.click("Start cluster");
         driver.awaitRestart();
         driver.await(
@@ -182,7 +182,7 @@ class AppLocalClusterIT {
             driver.choose(AppCommand.START_LOCAL);
             driver.await("live", START, () -> driver.shows("Live"));
         }
-        driver.await("the cluster is shown as stopped", () -> driver.showsPartly("local cluster is stopped"));
+        driver.await("the cluster is shown as stopped", () -> driver.showsPartly(" is stopped"));
         Files.writeString(data.resolve("etcd2.etcd/member/identity"), "not an identity");
 
         driver.click("Start cluster");

@@ -59,7 +59,7 @@ class AuthWindowTest extends KitWindow {
         Credentials team = enableAuthWithUserTeam();
         ConnectionSettings access =
                 access(ApiVersion.V3).withCredentials(new Credentials("team", "outdated"), Accounts.UNKNOWN);
-        signInWhenPrompted(access, team.password(), "Not signed in");
+        signInWhenPrompted(access, team.password(), "Sign in to team@");
         driver.expect("its keys", () -> driver.isInTree("/team"));
     }
 
@@ -71,7 +71,7 @@ class AuthWindowTest extends KitWindow {
         signInWhenPrompted(
                 access(ApiVersion.V2).withCredentials(new Credentials("root", "wrong"), Accounts.UNKNOWN),
                 "s3cret",
-                "Permission denied. Live updates are paused.");
+                "denies access");
     }
 
     /** Dismisses the sign-in prompt, checks that it does not reopen, and signs in from the banner. */

@@ -66,7 +66,7 @@ class AvailabilityWindowTest extends KitWindow {
         var access = access(ApiVersion.V3).withCredentials(new Credentials("root", "outdated"), Accounts.UNKNOWN);
         driver.robot().interact(() -> wiring.window().openRemote(access));
         driver.advance(Duration.ofSeconds(5));
-        driver.expect("the banner", () -> driver.showsPartly("Not signed in"));
+        driver.expect("the banner", () -> driver.showsPartly("Sign in to root@"));
         // Dismiss the password prompt.
         driver.press(KeyCode.ESCAPE);
         assertThat(enabledWrites()).isEmpty();

@@ -45,7 +45,7 @@ class ConnectionAddressTest extends KitWindow {
         main().click("#connection-qa");
         expectBlocked(production);
 
-        main().click("#switch-cluster");
+        driver.click(SWITCH);
         driver.requireLive(ApiVersion.V3);
         restart(() -> {});
         tryToSave();

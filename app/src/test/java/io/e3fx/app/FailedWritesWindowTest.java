@@ -75,7 +75,7 @@ class FailedWritesWindowTest extends KitWindow {
 
         assertThat(home.resolve("e3fx.log"))
                 .content()
-                .contains("DraftFiles.save", "RestoredDrafts.warn", "UNREACHABLE", "StaleBanner")
+                .contains("DraftFiles.save", "RestoredDrafts.warn", "UNREACHABLE", "OutageView")
                 .doesNotContain("hunter", "hello", "motd", home.toString(), cluster.url());
     }
 }

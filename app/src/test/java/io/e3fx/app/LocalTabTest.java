@@ -72,6 +72,24 @@ class LocalTabTest extends KitWindow {
     }
 
     @Test
+    void appliesANewSeparatorAtOnceAndKeepsTheDraft() {
+        put("cart:7:owner", "ann");
+        driver.expect("the whole name", () -> driver.shows("cart:7:owner"));
+
+        driver.choose(AppCommand.PREFERENCES);
+        driver.tabTo("#preferences-separator");
+        driver.press(KeyCode.DOWN);
+
+        driver.expect("the directory", () -> driver.isInTree(TreePath.parse("cart", ':')));
+        driver.click("Close");
+        driver.click("/k");
+        driver.expect("the draft", () -> driver.texts().contains("mine"));
+        driver.click("#save");
+        assertThat(get("/k")).isEqualTo("mine");
+        assertThat(driver.workspace().editor().draftKeys()).isEmpty();
+    }
+
+    @Test
     void resetOfAProductionTabNeedsTheWord() {
         driver.choose(AppCommand.PRODUCTION);
         driver.choose(AppCommand.RESET_LOCAL);
@@ -158,9 +176,9 @@ class LocalTabTest extends KitWindow {
         driver.open("access");
         cluster.members().forEach(TestMember::kill);
         driver.advance(Duration.ofSeconds(12));
-        driver.expect("the outage", () -> driver.showsPartly("No member is responding"));
+        driver.expect("the outage", () -> driver.showsPartly("There was no response"));
         stop();
-        driver.expect("the stop", () -> !driver.showsPartly("No member is responding"));
+        driver.expect("the stop", () -> !driver.showsPartly("There was no response"));
     }
 
     @Test

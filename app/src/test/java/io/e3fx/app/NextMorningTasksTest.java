@@ -156,7 +156,7 @@ class NextMorningTasksTest extends EditorWindow {
         });
         driver.reveal("/limit");
         driver.expect("the advice", () -> driver.showsPartly("If your cluster was restored") && !driver.shows("Retry"));
-        driver.click("#switch-cluster");
+        driver.click("Switch to that cluster");
         driver.requireLive(ApiVersion.V3);
         driver.click("#production-accept");
         restart(() -> {});

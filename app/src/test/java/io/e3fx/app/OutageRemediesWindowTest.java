@@ -60,12 +60,12 @@ class OutageRemediesWindowTest extends KitWindow {
         cluster.members().getFirst().kill();
         driver.advance(Duration.ofSeconds(1));
         driver.open(page);
-        driver.expect("the error", () -> driver.showsPartly("No member is responding"));
+        driver.expect("the error", () -> driver.showsPartly("There was no response"));
 
         cluster.members().getFirst().start();
         driver.advance(Duration.ofSeconds(2));
 
-        driver.expect("the recovery", () -> driver.shows("Live") && !driver.showsPartly("No member is responding"));
+        driver.expect("the recovery", () -> driver.shows("Live") && !driver.showsPartly("There was no response"));
     }
 
     @Test
@@ -75,7 +75,7 @@ class OutageRemediesWindowTest extends KitWindow {
         cluster.members().getFirst().kill();
         driver.settle();
         for (int i = 0; i < 20; i++) {
-            assertThat(driver.showsPartly("No member is responding")).isFalse();
+            assertThat(driver.showsPartly("There was no response")).isFalse();
             driver.advance(Duration.ofMillis(50));
         }
     }
@@ -89,13 +89,13 @@ class OutageRemediesWindowTest extends KitWindow {
         driver.advance(Duration.ofSeconds(2));
         driver.robot().interact(() -> driver.workspace().editor().save());
         driver.advance(Duration.ofSeconds(15));
-        driver.expect("the error", () -> driver.showsPartly("No member is responding"));
+        driver.expect("the error", () -> driver.showsPartly("There was no response"));
 
         cluster.members().getFirst().start();
         driver.advance(Duration.ofSeconds(10));
         driver.expect(
                 "the recovery",
-                () -> driver.showsPartly("available again") && !driver.showsPartly("No member is responding"));
+                () -> driver.showsPartly("available again") && !driver.showsPartly("There was no response"));
         assertThat(get("/a")).isEqualTo("one");
     }
 

@@ -7,6 +7,7 @@ import io.e3fx.app.ui.PopoverButton;
 import io.e3fx.app.ui.Texts;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import javafx.beans.Observable;
 import javafx.beans.value.ObservableValue;
@@ -47,6 +48,8 @@ public final class Banners extends HBox {
         PERMISSION
     }
 
+    private static final Set<Source> ABOUT_OUTAGES = Set.of(Source.CONNECTION, Source.HEALTH);
+
     private record Entry(Source source, Banner banner, ObservableValue<Boolean> applies) {}
 
     private final ObservableList<Entry> entries = FXCollections.observableArrayList(entry -> new Observable[] {
@@ -60,6 +63,7 @@ public final class Banners extends HBox {
     private final VBox others = Nodes.column("other-notices");
     private final PopoverButton more = new PopoverButton(new VBox(fullText, others), VPos.TOP);
     private final Texts texts;
+    private boolean isOutageShown;
 
     public Banners(Texts texts) {
         this.texts = texts;
@@ -91,6 +95,12 @@ public final class Banners extends HBox {
                 .toList());
     }
 
+    /** Sets whether the page itself explains an outage, which no banner then repeats. */
+    public void setOutageShown(boolean isShown) {
+        isOutageShown = isShown;
+        update();
+    }
+
     /** Focuses the first button. */
     public void focus() {
         Drawer.firstFocusable(this).ifPresent(Node::requestFocus);
@@ -99,6 +109,7 @@ public final class Banners extends HBox {
     private void update() {
         List<Banner> ranked = entries.stream()
                 .filter(entry -> entry.banner().isVisible() && entry.applies().getValue())
+                .filter(entry -> !isOutageShown || !ABOUT_OUTAGES.contains(entry.source()))
                 .sorted(Comparator.comparing((Entry entry) -> !isTargeted(entry.banner()))
                         .thenComparing(entry -> entry.banner().toneProperty().get() == Banner.Tone.INFO)
                         .thenComparing(Entry::source))

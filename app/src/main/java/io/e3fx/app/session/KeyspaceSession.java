@@ -69,6 +69,11 @@ public interface KeyspaceSession extends AutoCloseable {
         return access().localId().map(id -> keyspaceId(id, access().api())).or(this::clusterId);
     }
 
+    /** The only {@link #clusterId} that the session accepts, which may be known before it has connected. */
+    default Optional<String> expectedClusterId() {
+        return clusterId();
+    }
+
     /** Derives the ID of a keyspace from that of its cluster. */
     static String keyspaceId(String cluster, ApiVersion api) {
         return api == ApiVersion.V2 ? cluster : cluster + "-" + api;

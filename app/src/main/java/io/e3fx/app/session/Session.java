@@ -244,10 +244,19 @@ public final class Session implements KeyspaceSession, RawRequests {
 
     /** Returns the {@link #clusterId()} of this API's keyspace. */
     Optional<String> clusterId(ApiVersion api) {
+        return cluster.id().map(id -> keyspaceId(id, api));
+    }
+
+    @Override
+    public Optional<String> expectedClusterId() {
+        return access().expectedId().map(id -> keyspaceId(id, access.api()));
+    }
+
+    private String keyspaceId(String id, ApiVersion api) {
         // Add a digest of the tunnel to the ID. Clusters that were started with the same flags have the same cluster
         // ID, even if they run on different hosts.
         String host = access.route().map(route -> "-" + route.digest()).orElse("");
-        return cluster.id().map(id -> KeyspaceSession.keyspaceId(id + host, api));
+        return KeyspaceSession.keyspaceId(id + host, api);
     }
 
     /** The endpoints that are in use. */

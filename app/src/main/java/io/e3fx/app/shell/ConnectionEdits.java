@@ -30,13 +30,15 @@ record ConnectionEdits(RemoteTabs remoteTabs, ConnectionCommands connections, Se
         if (!remoteTabs.all().contains(tab)) {
             return;
         }
-        Runnable showMembers = () -> pages(tab).shown().run(AppCommand.CLUSTER_PAGE);
+        // A tab that has data is edited to reach more members.
+        AppCommand page = pages(tab).shown().cluster().lacksData() ? AppCommand.KEYS_PAGE : AppCommand.CLUSTER_PAGE;
+        Runnable showResult = () -> pages(tab).shown().run(page);
         connections.editOpen(
                 state(tab).asConnection(),
-                (access, edited, _) -> remoteTabs.reconnect(tab, access, edited, showMembers),
+                (access, edited, _) -> remoteTabs.reconnect(tab, access, edited, showResult),
                 saved -> {
                     remoteTabs.set(tab, state(tab).awaiting(saved, false));
-                    prepare(tab, showMembers);
+                    prepare(tab, showResult);
                 });
     }
 

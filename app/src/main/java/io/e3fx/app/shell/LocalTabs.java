@@ -91,6 +91,20 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         subscriptions.add(
                 cluster.pendingProperty().subscribe((before, _) -> pendingChanged(cluster, before, startView)));
         subscriptions.add(cluster.failureProperty().subscribe((_, _) -> leaveAbandonedStart(cluster)));
+        subscriptions.add(settingsStore.separatorProperty().subscribe((_, _) -> applySeparator(cluster)));
+    }
+
+    /** Replaces the pages that split their keys at another separator. Those of a starting cluster wait until it is ready. */
+    private void applySeparator(LocalViewModel cluster) {
+        char separator = settingsStore.separatorProperty().get();
+        for (ClusterPages old : pagesOf(cluster)) {
+            boolean isCurrent = old.access().with(ApiVersion.V3).separator() == separator;
+            if (!isCurrent && !old.shown().isCovered()) {
+                Supplier<ClusterPages> next =
+                        () -> factory.create(old.access().withSeparator(separator), cluster.members());
+                tabs.runningTasks().beforeReconnecting(old, () -> tabs.replace(old, next));
+            }
+        }
     }
 
     @Override
@@ -346,6 +360,7 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
 
     private void uncover(LocalViewModel cluster, ClusterPages pages, boolean searchesApi) {
         pages.uncover();
+        runIfOpenAfter(Duration.ZERO, pages, () -> applySeparator(cluster));
         focusIfSelected(cluster);
         windowStatus.show();
         runIfOpenAfter(FIRST_PROBES, pages, () -> pages.setProbing(true));

@@ -125,11 +125,13 @@ final class StatusLine {
                 case LIVE -> showConnected(cluster, Icon.LIVE, "status.live", "status.liveWithProblem");
                 case NARROWED -> showConnected(cluster, Icon.REFRESH, "status.narrowed", "status.narrowedWithProblem");
                 case OUTDATED -> showState(Icon.STALE, "status.outdated");
-                case STALE -> showOutage("status.stale", age(status));
+                case STALE ->
+                    showOutage(
+                            cluster.lacksData() ? TabMark.outage(cluster).orElseThrow() : "status.stale", age(status));
             }
         }
         endpoint.setText(status.endpoint()
-                .filter(_ -> !workspace.isSnapshot())
+                .filter(_ -> !workspace.isSnapshot() && !cluster.lacksData())
                 .map(from -> {
                     String name = cluster.memberName(from);
                     boolean isNameUnknown = name.equals(from.authority());

@@ -72,7 +72,8 @@ final class TabMark extends HBox {
         faultNames.setText(names);
     }
 
-    private static Optional<String> outage(ClusterViewModel cluster) {
+    /** Returns the key of a short text for the outage, if there is one. */
+    static Optional<String> outage(ClusterViewModel cluster) {
         ConnectionStatus status = cluster.statusProperty().get();
         if (status.state() != ConnectionStatus.State.STALE) {
             return Optional.empty();

@@ -2,6 +2,7 @@ package io.e3fx.app.ui;
 
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
+import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -40,7 +41,9 @@ public final class EmptyState extends VBox {
     public void display(Icon icon, String newTitle, String newMessage, Node... newButtons) {
         picture.getChildren().setAll(new IconView(icon));
         setTexts(newTitle, newMessage);
-        buttons.getChildren().setAll(newButtons);
+        if (!buttons.getChildren().equals(List.of(newButtons))) {
+            buttons.getChildren().setAll(newButtons);
+        }
         for (Node button : newButtons) {
             ((Region) button).setMinWidth(USE_PREF_SIZE);
         }

@@ -3,8 +3,6 @@ package io.e3fx.app.cluster.members;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import java.time.InstantSource;
@@ -210,13 +208,9 @@ public final class MemberStrip extends HBox implements AutoCloseable {
 
     private String whyNoLeader(ObservedCluster cluster) {
         if (cluster.members().isEmpty()) {
-            if (cluster.failure().filter(failure -> failure.is(Reason.NOT_ETCD)).isPresent()) {
-                return texts.get("members.failed");
-            }
-            return texts.get(
-                    cluster.failure().filter(EtcdException::needsLogin).isPresent()
-                            ? "members.login"
-                            : "members.asking");
+            return texts.get(cluster.failure()
+                    .map(failure -> failure.needsLogin() ? "members.login" : "members.failed")
+                    .orElse("members.asking"));
         }
         boolean isHiddenByProxy = cluster.isGrpcProxy() && cluster.hasQuorum();
         if (isHiddenByProxy || (cluster.upCount() == 0 && cluster.hasUnreachable())) {

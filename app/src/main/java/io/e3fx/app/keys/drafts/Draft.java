@@ -37,6 +37,10 @@ public record Draft(KeyRow base, Bytes text, Optional<UnfinishedMerge> merge, Or
         return new Draft(base, text, merge, other);
     }
 
+    public Draft at(TreePath path) {
+        return new Draft(new KeyRow(path, base.entry()), text, merge, origin);
+    }
+
     public Id id() {
         return new Id(origin, key());
     }

@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.drafts;
 
 import io.e3fx.app.session.connection.ShownErrors;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -85,14 +86,15 @@ public final class DraftWriter {
         return new Outcome(problems.stream().findFirst(), List.copyOf(omitted), unstored);
     }
 
-    /** A draft whose origin has changed keeps its old file until the new one exists. */
+    /** A draft whose origin or separator has changed keeps its old file until the new one exists. */
     private void removeObsolete(Set<Draft.Id> wanted, List<String> problems) {
-        Set<TreePath> withoutFile = wanted.stream()
+        Set<Bytes> withoutFile = wanted.stream()
                 .filter(id -> !written.containsKey(id))
-                .map(Draft.Id::key)
+                .map(id -> id.key().bytes())
                 .collect(Collectors.toSet());
         for (Draft draft : List.copyOf(written.values())) {
-            boolean isObsolete = !wanted.contains(draft.id()) && !withoutFile.contains(draft.key());
+            boolean isObsolete = !wanted.contains(draft.id())
+                    && !withoutFile.contains(draft.key().bytes());
             if (isObsolete && attempt(problems, () -> files.remove(draft))) {
                 written.remove(draft.id());
             }

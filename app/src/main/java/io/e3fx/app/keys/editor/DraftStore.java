@@ -392,14 +392,19 @@ final class DraftStore {
             }
             Map<TreePath, Draft> taken = new LinkedHashMap<>();
             List<Draft> inheritable = inheritable();
-            for (Draft draft : drafts) {
-                TreePath key = draft.key();
+            // A draft that keeps its path goes first, so that no other draft of its key takes its ID.
+            Comparator<Draft> keptFirst =
+                    Comparator.comparing(draft -> !draft.key().equals(editor.ownPath(draft.key())));
+            for (Draft draft : drafts.stream().sorted(keptFirst).toList()) {
+                TreePath key = editor.ownPath(draft.key());
                 boolean isEdited = taken.containsKey(key) || isEditing(key);
                 if (!isEdited && (unowned.remove(draft.id(), draft) || inheritable.contains(draft))) {
                     taken.put(key, draft);
                 }
             }
-            editor.restore(taken.values());
+            editor.restore(taken.values().stream()
+                    .map(draft -> draft.at(editor.ownPath(draft.key())))
+                    .toList());
             if (!taken.isEmpty()) {
                 listener.restored(List.copyOf(taken.keySet()));
             }
@@ -411,14 +416,14 @@ final class DraftStore {
         private void dropOnceStored(List<Draft> inherited) {
             if (!inherited.isEmpty()) {
                 flush(unstored -> neighbours.forEach(store -> store.drop(inherited.stream()
-                        .filter(draft -> !unstored.contains(draft.key()))
+                        .filter(draft -> !unstored.contains(editor.ownPath(draft.key())))
                         .toList())));
             }
         }
 
         @Override
         public boolean isEditing(TreePath key) {
-            return editor.draftKeys().contains(key) || hasDraftInOtherPage(key, this);
+            return editor.isDrafted(editor.ownPath(key));
         }
 
         @Override

@@ -57,7 +57,6 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     private final EditorFooter footer;
     private final Subscriptions subscriptions = new Subscriptions();
     private Function<EditState.Gone, Node> missingView = _ -> new Region();
-    private Optional<Button> switchCluster = Optional.empty();
 
     public EditorView(
             EditorViewModel model,
@@ -404,24 +403,11 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                         Icon.WARNING,
                         texts.get("editor.unreadable.title"),
                         failureMessages.apply(unreadable.failure()),
-                        remedy(unreadable.failure()));
+                        Nodes.button(Icon.REFRESH, texts.get("retry"), model::reload, Styles.ACCENT));
             case EditState.Loading _ -> empty.display(Icon.STARTING, texts.get("editor.loading"), "");
             default -> empty.display(Icon.KEY, texts.get("editor.nothing.title"), texts.get("editor.nothing.sentence"));
         }
         content.show(empty);
-    }
-
-    private Button remedy(EtcdException failure) {
-        return switchCluster
-                .filter(_ -> failure.is(EtcdException.Reason.OTHER_CLUSTER))
-                .orElseGet(() -> Nodes.button(Icon.REFRESH, texts.get("retry"), model::reload, Styles.ACCENT));
-    }
-
-    /** Sets the action that opens the different cluster that now responds at the same address. */
-    public void setOnSwitchCluster(Runnable action) {
-        Button button = Nodes.button(Icon.CONNECT, texts.get("stale.showOther"), action);
-        button.setId("switch-cluster");
-        switchCluster = Optional.of(button);
     }
 
     /** Whether the changes of the draft are shown instead of the value. */

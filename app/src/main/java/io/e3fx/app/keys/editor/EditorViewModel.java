@@ -171,6 +171,11 @@ public final class EditorViewModel {
         publishDrafts();
     }
 
+    /** Returns this page's path of a key that may have been stored with another separator. */
+    TreePath ownPath(TreePath stored) {
+        return stored.splitAt(access.locate(stored.key()).separator());
+    }
+
     /** Whether this page or another page of the cluster has a draft of the key. */
     public boolean isDrafted(TreePath key) {
         return draftKeys().contains(key) || hasDraftInOtherPage.test(key);

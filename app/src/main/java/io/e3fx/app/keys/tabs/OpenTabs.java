@@ -38,6 +38,12 @@ public record OpenTabs(List<TreePath> paths, Optional<TreePath> shown) {
         return new OpenTabs(List.of(), Optional.empty());
     }
 
+    public OpenTabs splitAt(char separator) {
+        return new OpenTabs(
+                paths.stream().map(path -> path.splitAt(separator)).toList(),
+                shown.map(path -> path.splitAt(separator)));
+    }
+
     public OpenTabs without(Set<TreePath> gone) {
         return new OpenTabs(
                 paths.stream().filter(path -> !gone.contains(path)).toList(),

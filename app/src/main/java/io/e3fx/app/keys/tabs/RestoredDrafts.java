@@ -32,8 +32,11 @@ public final class RestoredDrafts implements Drafts.Listener {
         banners.add(Banners.Source.DRAFTS, banner);
     }
 
-    /** Restores the drafts and persists further edits. See {@link Drafts#join}. */
+    /** Restores the drafts and persists further edits, unless that has been done. See {@link Drafts#join}. */
     public void open(String storageId, String clusterId) {
+        if (joined.isPresent()) {
+            return;
+        }
         joined = Optional.of(page.context()
                 .drafts()
                 .join(

@@ -11,6 +11,8 @@ import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.shell.settings.KnownClusters;
 import io.e3fx.app.shell.settings.SettingsStore;
+import io.e3fx.client.tree.TreePath;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.ObjectProperty;
@@ -43,12 +45,18 @@ final class ClusterIdentification {
             openMarks(id, cluster, settingsStore);
             page.scope().add(openBrowsing(id, cluster, settingsStore));
             keys.open(
-                    settingsStore.tabs(id),
+                    settingsStore.tabs(id).splitAt(cluster.session().access().separator()),
                     cluster.keys().viewTopProperty().get(),
                     now -> settingsStore.rememberTabs(id, now));
         });
         return cluster.statusProperty()
                 .subscribe(identification::changed)
+                .and(cluster.statusProperty().subscribe(status -> {
+                    // The drafts of a remote cluster do not wait for the end of an outage.
+                    if (status.isOutage() && !cluster.memberActions().isLocal()) {
+                        cluster.session().expectedClusterId().ifPresent(id -> drafts.open(id, id));
+                    }
+                }))
                 .and(settingsStore.onConnectionsChanged(drafts::connectionsChanged))
                 .and(keys::close)
                 .and(drafts::close);
@@ -59,7 +67,10 @@ final class ClusterIdentification {
         browsing.set(settingsStore.browsing(id));
         KeyTreeViewModel keys = cluster.keys();
         keys.restoreExpanded(browsing.get().expanded());
-        browsing.get().only().ifPresent(keys::showOnly);
+        browsing.get()
+                .only()
+                .filter(only -> only.separator() == cluster.session().access().separator())
+                .ifPresent(keys::showOnly);
         return browsing.subscribe((_, now) -> settingsStore.rememberBrowsing(id, now))
                 .and(keys.viewTopProperty()
                         .subscribe((_, top) -> browsing.set(
@@ -71,17 +82,23 @@ final class ClusterIdentification {
     private static void openMarks(String id, ClusterViewModel cluster, SettingsStore settingsStore) {
         cluster.bookmarks()
                 .open(
-                        settingsStore.marks(id).bookmarks(),
+                        inTree(settingsStore.marks(id).bookmarks(), cluster),
                         now -> settingsStore.rememberMarks(
                                 id,
                                 new KnownClusters.Marks(
                                         now, settingsStore.marks(id).watched())));
         cluster.watched()
                 .open(
-                        settingsStore.marks(id).watched(),
+                        inTree(settingsStore.marks(id).watched(), cluster),
                         now -> settingsStore.rememberMarks(
                                 id,
                                 new KnownClusters.Marks(settingsStore.marks(id).bookmarks(), now)));
+    }
+
+    /** The paths may have been stored with another separator. */
+    private static List<TreePath> inTree(List<TreePath> stored, ClusterViewModel cluster) {
+        char separator = cluster.session().access().separator();
+        return stored.stream().map(path -> path.splitAt(separator)).toList();
     }
 
     private void changed(ConnectionStatus status) {

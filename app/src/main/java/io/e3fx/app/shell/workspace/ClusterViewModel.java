@@ -327,6 +327,22 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         return status.get().state() == ConnectionStatus.State.STALE ? memberActions.downtime() : Optional.empty();
     }
 
+    /**
+     * Whether the page is disconnected, and its tree has no keys. An empty keyspace still counts as data,
+     * unless its cluster has stopped, so that an election does not replace it.
+     */
+    public boolean lacksData() {
+        boolean isDisconnected = status.get().state() == ConnectionStatus.State.STALE;
+        if (!isDisconnected || !(source() instanceof KeySource.Live)) {
+            return false;
+        }
+        return keys.treeProperty()
+                .get()
+                .listed(keys.top())
+                .map(top -> top.children().isEmpty() && downtime().isPresent())
+                .orElse(true);
+    }
+
     /** The experiments; absent unless the cluster is local. */
     public Optional<ExperimentsViewModel> experiments() {
         return memberActions instanceof LocalMembers local

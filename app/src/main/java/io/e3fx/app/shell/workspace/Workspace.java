@@ -35,6 +35,7 @@ import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Slot;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.WriteGate;
@@ -81,13 +82,14 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private final DetailsView detailsView;
     private final MemberStrip membersView;
     private final MemberDataViewModel memberData;
-    private final StaleBanner stale;
+    private final OutageView outage;
     private final ConnectionRecovery recovery;
     private final Availability availability;
     private final Safeguard safeguard;
     private final ProductionMark production;
     private final WritePermissions permissions;
     private final KeysSplit split;
+    private final Slot keysSlot;
     private final ToolPanes panes;
     private final OperationCommands operations;
     private final SearchTool search;
@@ -133,19 +135,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                                 ? texts.get("stale.memberData.needsLogin")
                                 : context.failureMessages().apply(problem)));
         Runnable reopen = () -> host.showOtherCluster(cluster, cluster.session().access());
-        Runnable switchCluster =
-                () -> host.showOtherCluster(cluster, cluster.session().access().forAnyCluster());
-        stale = new StaleBanner(
-                cluster.session().access().via(),
-                cluster.memberActions(),
-                cluster::loginAdvice,
-                memberData,
-                () -> host.startLocalCluster(cluster),
-                cluster.session()::reconnect,
-                switchCluster,
-                () -> follow(new Link.SignIn()),
-                () -> commands.run(AppCommand.REFRESH),
-                context);
+        outage = new OutageView(page, cluster, memberData, this::follow, () -> commands.run(AppCommand.REFRESH));
         recovery = new ConnectionRecovery(page, () -> follow(new Link.SignIn()), reopen);
         subscriptions.add(() -> host.clipboard().release(cluster));
         EndpointCommands.register(page, cluster, commands);
@@ -157,9 +147,6 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 settingsStore.columnsProperty(),
                 () -> new EmptyKeyspace(page, cluster, commands),
                 context);
-        if (!cluster.memberActions().isLocal()) {
-            center.editor().setOnSwitchCluster(switchCluster);
-        }
         connectSearch(page, keyCommands, host);
         treePane = new TreePane(cluster, center, commands, search, operations, host.clipboard(), context);
         FirstV2Key.follow(page, center, commands, settingsStore);
@@ -180,17 +167,25 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 context.clock());
         waiting.set(cluster.isStarting());
         // The page opens with a directory, so a layout with the Details pane would be discarded.
-        ObservableValue<Boolean> hasDetails = waiting.flatMap(waits -> waits ? null : center.hasDetailsProperty())
+        ObservableValue<Boolean> hasDetails = waiting.flatMap(waits -> waits ? null : outage.replacesKeys())
+                .flatMap(isReplaced -> isReplaced ? null : center.hasDetailsProperty())
                 .orElse(false);
         split = new KeysSplit(treePane, center, detailsView, hasDetails, dividers);
-        BorderPane keysPage = new BorderPane(split);
+        keysSlot = new Slot(split);
+        BorderPane keysPage = new BorderPane(keysSlot);
         panes = new ToolPanes(keysPage, dividers.tools(), !isSnapshot(), context.texts());
         panes.drawer().addControl(split.detailsToggle(texts));
         panes.setStrip(cluster.session()
                 .snapshotSummary()
                 .<Node>map(snapshot -> snapshotStrip(snapshot, context, host))
                 .orElseGet(this::strip));
-        banners().add(Banners.Source.CONNECTION, stale.banner());
+        banners().add(Banners.Source.CONNECTION, outage.banner());
+        ObservableValue<Boolean> isOutageShown =
+                outage.state().sceneProperty().map(_ -> true).orElse(false);
+        subscriptions.watch(isOutageShown, isShown -> {
+            banners().setOutageShown(isShown);
+            membersView.setVisible(!isShown);
+        });
         banners().add(Banners.Source.PRODUCTION, production.offer());
         Tools.of(page, cluster).forEach(tool -> tool.addTo(commands, panes));
         commands.offer(panes::paletteActions);
@@ -214,8 +209,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         cluster.session().snapshotSummary().ifPresent(snapshot -> registerSnapshot(snapshot, host));
         subscriptions.add(cluster.statusProperty().subscribe(this::showStatus));
         subscriptions.add(memberData.follow());
-        subscriptions.add(cluster.sourceProperty()
-                .subscribe((_, _) -> stale.show(cluster.statusProperty().get())));
+        subscriptions.onChange(
+                outage::update, cluster.sourceProperty(), editor().stateProperty(), keys().linesProperty());
+        subscriptions.watch(outage.replacesKeys(), this::showOutage);
         safeguard.register(commands);
         center.editor().denySavingWhen(availability.denied(Need.PUT));
         subscriptions.watch(
@@ -341,7 +337,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     /** Focuses the key tree if the Keys page is shown, and otherwise the navigation rail. */
     public void focus() {
         if (panes.showsKeys()) {
-            treePane.focusTree();
+            focusKeys();
         } else {
             panes.focusRail();
         }
@@ -349,7 +345,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     /** Updates the displayed ages and downtimes. Call it periodically. */
     public void tick() {
-        stale.show(cluster.statusProperty().get());
+        outage.update();
         membersView.tick();
     }
 
@@ -471,7 +467,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 .on(AppCommand.RECONNECT, cluster.session()::reconnect)
                 .on(AppCommand.KEYS_PAGE, () -> commands.run(AppCommand.FOCUS_TREE))
                 .on(AppCommand.CLUSTER_PAGE, () -> panes.open(ToolPanes.CLUSTER))
-                .on(AppCommand.FOCUS_TREE, treePane::focusTree)
+                .on(AppCommand.FOCUS_TREE, this::focusKeys)
                 .on(AppCommand.FOCUS_EDITOR, center::focusValue)
                 .on(AppCommand.FOCUS_MEMBERS, membersView::focus)
                 .on(AppCommand.FOCUS_TOOLS, this::focusTools);
@@ -520,7 +516,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private void focusTools() {
         if (panes.drawer().hasFocus()) {
             panes.drawer().close();
-            treePane.focusTree();
+            focusKeys();
         } else {
             panes.drawer().focusPane();
         }
@@ -532,7 +528,24 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     private void showStatus(ConnectionStatus now) {
         Nodes.toggleStyleClass(split, "stale", now.state() == ConnectionStatus.State.STALE);
-        stale.show(now);
+        outage.update();
+    }
+
+    private void showOutage(boolean replacesKeys) {
+        boolean hadFocus = Nodes.ownsFocus(keysSlot);
+        keysSlot.show(replacesKeys ? outage.state() : split);
+        if (hadFocus) {
+            focusKeys();
+        }
+    }
+
+    /** An outage's buttons do not get the focus, because a key that was meant for the tree would press one. */
+    private void focusKeys() {
+        if (keysSlot.shows(split)) {
+            treePane.focusTree();
+        } else {
+            outage.state().requestFocus();
+        }
     }
 
     public boolean isMarkedAsProduction() {

@@ -127,6 +127,11 @@ public record TreePath(Bytes bytes, char separator, boolean isOwnKey) implements
         return of(bytes, separator);
     }
 
+    /** Returns the same key's path in a tree with that separator. */
+    public TreePath splitAt(char other) {
+        return other == separator ? this : of(bytes, other);
+    }
+
     /** The directory that lists this key; the root is its own parent. */
     public TreePath parent() {
         return of(isOwnKey ? bytes : bytes.slice(0, Math.max(0, bytes.lastIndexOf(separator))), separator);

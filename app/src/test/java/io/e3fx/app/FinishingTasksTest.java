@@ -16,6 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
@@ -300,10 +301,8 @@ class FinishingTasksTest extends EditorWindow {
         replaceInResults("hunter2", "s3$cret");
         driver.expect("the key that is left out", () -> driver.shows("The value has no match"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
-        driver.click("Replace in 3 values");
-        driver.expect("the review", () -> driver.showsPartly("Save 3 drafts"));
         assertThat(cluster.revision()).isEqualTo(revision);
-        driver.click("#dialog-action");
+        driver.click("Replace in 3 values");
 
         assertThat(cluster.revision()).isEqualTo(revision + 1);
         assertThat(values(cluster))
@@ -328,23 +327,124 @@ class FinishingTasksTest extends EditorWindow {
         driver.type("er");
 
         replaceInResults("old", "new");
-        driver.expect("the draft", () -> driver.showsPartly("It has a draft") && driver.showsPartly("earlier draft"));
+        driver.expect("the draft", () -> driver.showsPartly("It has a draft"));
         driver.click("Replace in 1 value");
-        driver.click("#dialog-action");
 
         assertThat(stored("/a")).isEqualTo("new 北京".getBytes(charset));
-        assertThat(get("/b")).isEqualTo("older");
+        assertThat(get("/b")).isEqualTo("old");
     }
 
     @Test
-    void replaceInV2OnlyMakesDrafts() {
-        cluster.putV2("/a", "old");
+    void replaceInV2KeepsTheTtl() {
+        cluster.http("PUT", "/v2/keys/a?value=old&ttl=600", "");
         openPage(ApiVersion.V2);
-
         replaceInResults("old", "new");
+        driver.click("Replace in 1 value");
+        assertThat(cluster.http("GET", "/v2/keys/a", "")).contains("\"new\"", "\"ttl\"");
+    }
 
-        driver.expect("the draft", () -> driver.showsToast("Created 1 draft"));
-        assertThat(cluster.http("GET", "/v2/keys/a", "")).contains("\"old\"");
+    @Test
+    void replaceWritesNothingIfOneKeyHasChangedAndKeepsLeases() {
+        long lease = cluster.grantLease(Duration.ofHours(1));
+        cluster.put("/a", "old", lease);
+        put("/b", "old");
+        connect();
+        replaceInResults("old", "new");
+        put("/b", "old, theirs");
+        driver.click("Replace in 2 values");
+        driver.expect("the conflict", () -> driver.showsToast("Nothing was changed"));
+        assertThat(get("/a")).isEqualTo("old");
+
+        driver.click("#search-replace");
+        driver.type("new\n");
+        driver.click("Replace in 2 values");
+        assertThat(values(cluster)).isEqualTo(Map.of("/a", "new", "/b", "new, theirs"));
+        assertThat(cluster.entry("/a").orElseThrow().lease()).isEqualTo(lease);
+        driver.choose(ChangesTool.UNDO);
+        driver.expect("the undo", () -> get("/a").equals("old"));
+    }
+
+    @Test
+    void replacesAnAddressIn150ValuesAfterCorrectingATypingError() {
+        IntStream.range(0, 150).forEach(i -> put("/t/%03d".formatted(i), "10.0.0.5:6379"));
+        put("/a/longer", "10.0.0.51:6379");
+        Map<String, String> before = values(cluster);
+        connect();
+        replaceInResults("10.0.0.5", "10.0.9.77");
+        driver.expect("the error", () -> driver.showsPartly("10.0.9.77:6379") && driver.showsPartly("not atomic"));
+        assertThat(driver.shows("1 replacement, 1 inside a longer word")).isTrue();
+        double height = dialogHeight();
+        driver.press(KeyCode.BACK_SPACE);
+        assertThat(dialogHeight()).isEqualTo(height);
+        driver.press(KeyCode.ENTER);
+        driver.click("Replace in 150 values");
+        assertThat(values(cluster).values()).filteredOn("10.0.9.7:6379"::equals).hasSize(150);
+        assertThat(get("/a/longer")).isEqualTo("10.0.0.51:6379");
+
+        driver.choose(ChangesTool.UNDO);
+        driver.expect("the undo", () -> values(cluster).equals(before));
+    }
+
+    private double dialogHeight() {
+        Node cancel = driver.usable("#dialog-cancel").orElseThrow();
+        return FxExtension.onFx(() -> cancel.getScene().getHeight());
+    }
+
+    @Test
+    void undoingATestRunLeavesTheKeysOfARestartedService() {
+        long ended = cluster.grantLease(Duration.ofHours(1));
+        cluster.put("/svc/first", "1", ended);
+        put("/svc/limit", "10");
+        long revision = cluster.revision();
+        cluster.expireLease(ended);
+        cluster.put("/svc/second", "2", cluster.grantLease(Duration.ofHours(1)));
+        put("/svc/limit", "99");
+        put("/svc/test", "x");
+        connect();
+        previewRestoreOf(revision);
+        driver.click("Delete 1 added since");
+        assertThat(driver.shows("2 with a lease or TTL")).isTrue();
+        driver.click("#dialog-action");
+        assertThat(values(cluster)).isEqualTo(Map.of("/svc/limit", "10", "/svc/second", "2"));
+    }
+
+    @Test
+    void restoreOfOneKeyOffersAllKeys() {
+        List.of("/a/key", "/b/key").forEach(key -> put(key, "old"));
+        long revision = cluster.revision();
+        List.of("/a/key", "/b/key").forEach(key -> put(key, "new"));
+        connect();
+        driver.reveal("/a/key");
+        previewRestoreOf(revision);
+        driver.expect("the key", () -> driver.shows("Restore 1 key, overwriting 1"));
+        driver.click("#restoreKeys-all");
+        driver.click("Restore 2 keys, overwriting 2");
+        assertThat(values(cluster).values()).containsExactly("old", "old");
+    }
+
+    @Test
+    void comparesADirectoryWithItsExportAndMakesItMatch() {
+        put("/pay/version", "4.11");
+        put("/pay/legacy", "true");
+        put("/other", "1");
+        Map<String, String> before = values(cluster);
+        connect();
+        driver.reveal("/pay");
+        driver.choose(AppCommand.EXPORT);
+        Path file = home.resolve("pay.json");
+        driver.enter("#export-place", file.toString());
+        driver.click("#dialog-action");
+        driver.expect("the file", () -> Files.exists(file));
+        put("/pay/version", "4.12");
+        put("/pay/wallet", "true");
+        cluster.delete("/pay/legacy");
+
+        driver.choose(AppCommand.COMPARE_WITH);
+        driver.click("Compare with a file\u2026");
+        driver.type(file + "\n");
+        driver.click("Delete 1 only here");
+        driver.click("Create 1 key, overwrite 1 key, delete 1 key");
+        assertThat(values(cluster)).isEqualTo(before);
     }
 
     private double top(String query) {

@@ -19,7 +19,6 @@ import io.e3fx.client.tree.TreePath;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -179,19 +178,6 @@ public final class EditorViewModel {
     /** Whether this page or another page of the cluster has a draft of the key. */
     public boolean isDrafted(TreePath key) {
         return draftKeys().contains(key) || hasDraftInOtherPage.test(key);
-    }
-
-    /** Whether these drafts fit beside the existing ones. */
-    public boolean hasCapacityFor(List<Draft> more) {
-        List<Draft> all = new ArrayList<>(drafts.get().values());
-        all.addAll(more);
-        return more.isEmpty() || DraftLimits.DEFAULTS.hasCapacity(all.subList(0, all.size() - 1));
-    }
-
-    /** Adds drafts that were not typed here. Their keys must not be {@linkplain #isDrafted drafted}. */
-    public void addDrafts(List<Draft> more, Function<TreePath, Charset> charsets) {
-        restore(more);
-        more.forEach(draft -> leftTyping.put(draft.key(), new Typing(charsets.apply(draft.key()), false)));
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -63,6 +64,15 @@ public record Preview(Differences differences, String note, Map<Integer, String>
     private static BitSet without(BitSet rows, BitSet... others) {
         Stream.of(others).forEach(rows::andNot);
         return rows;
+    }
+
+    /** Returns all rows by kind, after those that the user must look at, which a long table would bury. */
+    IntStream rowsInOrder() {
+        BitSet first = rows(Group.DOUBTFUL);
+        first.or(rows(Group.LEASED));
+        return IntStream.concat(
+                differences.rowsByKind().filter(first::get),
+                differences.rowsByKind().filter(row -> !first.get(row)));
     }
 
     boolean hasChanges() {

@@ -29,8 +29,8 @@ record PreviewLines(Texts texts, char separator, EncryptionKeys encryption, bool
                 row,
                 difference.kind(),
                 difference.key().toString(separator),
-                (isEdited ? texts.get("preview.mark") + "   " : "") + change(difference),
-                isReadOnly ? "" : notes(preview, row, difference));
+                (isEdited ? texts.get("preview.mark") + "   " : "") + change(preview, row, difference),
+                isReadOnly || difference.kind() == Kind.BLOCKED ? "" : notes(preview, row, difference));
     }
 
     private String notes(Preview preview, int row, KeyDifference difference) {
@@ -52,11 +52,11 @@ record PreviewLines(Texts texts, char separator, EncryptionKeys encryption, bool
         return String.join(texts.get("differences.counts.between"), notes);
     }
 
-    private String change(KeyDifference difference) {
+    private String change(Preview preview, int row, KeyDifference difference) {
         // The note says what the key gets instead of the source's TTL.
         boolean showsWantedTtl = isReadOnly || difference.lease().isEmpty();
         return switch (difference.kind()) {
-            case BLOCKED -> blocked(difference.blocker().orElseThrow());
+            case BLOCKED -> reason(preview, row, difference.blocker().orElseThrow());
             case SAME, ONLY_IN_TARGET -> start(difference.current().orElseThrow(), true);
             case NEW -> start(difference.wanted().orElseThrow(), showsWantedTtl);
             case CHANGED ->
@@ -68,8 +68,9 @@ record PreviewLines(Texts texts, char separator, EncryptionKeys encryption, bool
         };
     }
 
-    String blocked(Blocked blocker) {
-        return ChangeTexts.blocked(blocker, separator, texts);
+    /** Says why a row is skipped. */
+    String reason(Preview preview, int row, Blocked blocker) {
+        return preview.rowNotes().getOrDefault(row, ChangeTexts.blocked(blocker, separator, texts));
     }
 
     private String expiry(String name, Optional<KeyEntry> key) {

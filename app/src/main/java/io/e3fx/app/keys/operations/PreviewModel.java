@@ -37,7 +37,7 @@ final class PreviewModel implements AutoCloseable {
             int blocked = differences.rows(Kind.BLOCKED).nextSetBit(0);
             return new Found(
                     preview,
-                    LazyList.of(differences.rowsByKind(), row -> row),
+                    LazyList.of(preview.rowsInOrder(), row -> row),
                     preview.countLayouts(),
                     blocked < 0 ? Optional.empty() : differences.get(blocked).blocker(),
                     hazards.of(differences.plan()));

@@ -193,9 +193,10 @@ final class PreviewPane extends VBox implements AutoCloseable {
         if (found.layoutCount() > 0 && model.edits().isEmpty()) {
             counts.add(ui.text("count.layout", found.layoutCount()));
         }
+        BitSet skipped = preview.differences().rows(Kind.BLOCKED);
         found.firstBlocker()
-                .ifPresent(first ->
-                        counts.add(ui.text("count.BLOCKED", preview.count(Kind.BLOCKED), words.blocked(first))));
+                .map(first -> words.reason(preview, skipped.nextSetBit(0), first))
+                .ifPresent(reason -> counts.add(ui.text("count.BLOCKED", skipped.cardinality(), reason)));
         long bytes =
                 preview.differences().plan().with(OnExisting.OVERWRITE).size().bytes();
         if (bytes > 0 && !words.isReadOnly()) {

@@ -1,91 +1,121 @@
 package io.e3fx.app.keys.search;
 
-import io.e3fx.app.keys.drafts.Draft;
-import io.e3fx.app.keys.drafts.DraftLimits;
+import io.e3fx.app.format.EncodedText;
+import io.e3fx.app.format.ValueWarning;
+import io.e3fx.app.keys.operations.Preview;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.value.Replacement;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyRow;
-import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.destination.PlanItemCodec;
+import io.e3fx.keyspace.disk.DiskLists;
+import io.e3fx.keyspace.formats.Losses;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.task.ReadProgress;
+import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.nio.charset.Charset;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 
-/** The drafts that a replacement makes of some keys' current values. Immutable. */
-sealed interface ReplacedValues {
+/** Plans a replacement in the current values of some keys. Used once, in the background. */
+final class ReplacedValues {
+    /**
+     * A key whose value is searched.
+     *
+     * @param obstacle why it must stay as it is
+     */
+    record Value(Key key, Charset charset, Optional<String> obstacle) {}
 
-    /** The drafts, and the values that have none or still have matches. */
-    record Drafted(List<Draft> drafts, List<Omission> omissions) implements ReplacedValues {}
+    private final Replacement replacement;
+    private final Controls ui;
+    private final Map<Integer, String> notes = new HashMap<>();
+    private final BitSet doubtful = new BitSet();
 
-    /** The replacement is invalid. The message comes from its parser. */
-    record Invalid(String message) implements ReplacedValues {}
-
-    /** The drafts would exceed {@link DraftLimits}. */
-    record TooLarge() implements ReplacedValues {}
-
-    /** A value in which not everything is replaced. */
-    sealed interface Omission {
-        TreePath key();
-
-        record Unchanged(TreePath key, Replacement.Reason reason) implements Omission {}
-
-        record Partial(TreePath key, int skippedCount) implements Omission {}
-
-        record Missing(TreePath key) implements Omission {}
-
-        record HasDraft(TreePath key) implements Omission {}
-
-        record NotWritable(TreePath key) implements Omission {}
+    ReplacedValues(Replacement replacement, Controls ui) {
+        this.replacement = replacement;
+        this.ui = ui;
     }
 
-    /** A key, and the charset of its value. */
-    record Source(TreePath key, Charset charset) {}
-
-    /** Reads the keys, a few at a time, and never writes. Blocks. */
-    static ReplacedValues read(KeyAccess keys, List<Source> sources, Replacement replacement)
+    /** Reads the keys, a few at a time, and never writes. Each gets a row. Blocks. */
+    Preview read(KeyAccess keys, List<Value> values, Instant now, Consumer<ReadProgress> progress)
             throws EtcdException, InterruptedException {
-        List<Draft> drafts = new ArrayList<>();
-        List<Omission> omissions = new ArrayList<>();
-        Map<Key, KeyEntry> batch = new HashMap<>();
-        for (int i = 0; i < sources.size(); i++) {
-            if (i % HitValues.MAX_KEYS_PER_REQUEST == 0) {
-                List<Key> names = sources.stream()
-                        .skip(i)
-                        .limit(HitValues.MAX_KEYS_PER_REQUEST)
-                        .map(source -> source.key().key())
-                        .toList();
-                batch.clear();
-                HitValues.entries(keys, names).forEach(entry -> batch.put(entry.key(), entry));
-            }
-            TreePath key = sources.get(i).key();
-            KeyEntry entry = batch.get(key.key());
-            if (entry == null) {
-                omissions.add(new Omission.Missing(key));
-                continue;
-            }
-            switch (replacement.in(
-                    entry.value().orElse(Bytes.EMPTY), sources.get(i).charset())) {
-                case Replacement.Result.Invalid(String message) -> {
-                    return new Invalid(message);
+        return DiskLists.fill(files -> {
+            List<PlanItem<KeyEntry>> puts = files.create(new PlanItemCodec());
+            for (int from = 0; from < values.size(); from += HitValues.MAX_KEYS_PER_REQUEST) {
+                List<Value> batch =
+                        values.subList(from, Math.min(values.size(), from + HitValues.MAX_KEYS_PER_REQUEST));
+                Map<Key, KeyEntry> entries = new HashMap<>();
+                HitValues.entries(keys, batch.stream().map(Value::key).toList())
+                        .forEach(entry -> entries.put(entry.key(), entry));
+                for (Value value : batch) {
+                    puts.add(put(puts.size(), value, Optional.ofNullable(entries.get(value.key()))));
                 }
-                case Replacement.Result.Unchanged(var reason) -> omissions.add(new Omission.Unchanged(key, reason));
-                case Replacement.Result.Replaced _
-                when !DraftLimits.DEFAULTS.hasCapacity(drafts) -> {
-                    return new TooLarge();
-                }
-                case Replacement.Result.Replaced(Bytes value, int skippedCount) -> {
-                    drafts.add(new Draft(new KeyRow(key, entry), value));
-                    if (skippedCount > 0) {
-                        omissions.add(new Omission.Partial(key, skippedCount));
-                    }
-                }
+                progress.accept(new ReadProgress(ReadProgress.Stage.LOADING, puts.size(), values.size()));
             }
+            Plan plan = Plan.replacing(puts, keys.revisions().isPresent(), now, files);
+            return new Preview(new Differences(plan, Losses.NONE), "", notes, doubtful);
+        });
+    }
+
+    private PlanItem<KeyEntry> put(int row, Value value, Optional<KeyEntry> current) {
+        if (value.obstacle().isPresent() || current.isEmpty()) {
+            return omit(row, value, value.obstacle().orElse(ui.text("missing")));
         }
-        return new Drafted(drafts, omissions);
+        KeyEntry entry = current.get();
+        Bytes before = entry.value().orElse(Bytes.EMPTY);
+        return switch (replacement.in(before, value.charset())) {
+            case Replacement.Result.Invalid(String message) -> omit(row, value, ui.text("invalid", message));
+            case Replacement.Result.Unchanged(var reason) -> omit(row, value, ui.text("reason." + reason));
+            case Replacement.Result.Replaced replaced -> {
+                List<String> doubts = doubts(before, value.charset(), replaced);
+                doubtful.set(row, !doubts.isEmpty());
+                doubts.addFirst(ui.text("replacements", replaced.count()));
+                notes.put(row, String.join(ui.texts().get("differences.counts.between"), doubts));
+                yield PlanItem.inPlace(entry.withValue(replaced.value())).takenBy(entry);
+            }
+        };
+    }
+
+    private PlanItem<KeyEntry> omit(int row, Value value, String reason) {
+        notes.put(row, reason);
+        KeyEntry name = new KeyEntry(value.key(), Optional.empty(), Optional.empty(), Optional.empty(), 0, 0);
+        return PlanItem.inPlace(name).blocked(Blocked.Reason.OMITTED);
+    }
+
+    /** Returns why the new value may not be what the user means. */
+    private List<String> doubts(Bytes before, Charset charset, Replacement.Result.Replaced replaced) {
+        List<String> doubts = new ArrayList<>();
+        int inWords = replaced.count() - replacement.countWholeWords(before, charset);
+        if (inWords > 0) {
+            doubts.add(ui.text("inWords", inWords));
+        }
+        if (replaced.skippedCount() > 0) {
+            doubts.add(ui.text("partial", replaced.skippedCount()));
+        }
+        if (replacement.startsYamlComment(before, charset)) {
+            doubts.add(ui.text("comment"));
+        }
+        ValueWarning.of(EncodedText.toUtf8(before, charset), EncodedText.toUtf8(replaced.value(), charset))
+                .map(this::describe)
+                .ifPresent(doubts::add);
+        return doubts;
+    }
+
+    private String describe(ValueWarning warning) {
+        return switch (warning) {
+            case ValueWarning.LostBytes _ -> ui.text("lostBytes");
+            case ValueWarning.Broken broken -> ui.text("broken", ui.texts().get("format." + broken.format()));
+        };
     }
 }

@@ -118,7 +118,7 @@ final class SearchView extends BorderPane {
                                                 new TtlRun.Change.Remove(),
                                                 TtlRun.Notice.NOTIFY)),
                         hasTtls),
-                replaceButton(),
+                replaceButton(operations),
                 action("copy", AppCommand.COPY_PATH, this::copy),
                 action("time", AppCommand.TTL, () -> commands.run(AppCommand.TTL)),
                 action("delete", AppCommand.DELETE, () -> commands.run(AppCommand.DELETE)));
@@ -239,13 +239,13 @@ final class SearchView extends BorderPane {
         return button;
     }
 
-    private Button replaceButton() {
+    private Button replaceButton(OperationCommands operations) {
         Button button = page.controls("search")
                 .button(
                         "replace",
                         () -> new ReplaceDialog(
                                         page,
-                                        commands,
+                                        operations,
                                         form.input(),
                                         selection.getSelectedItems(),
                                         list.getItems(),

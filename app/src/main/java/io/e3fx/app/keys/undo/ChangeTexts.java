@@ -186,6 +186,7 @@ public final class ChangeTexts {
             case WRITE, REQUEST -> icon(entry.items().getLast().change().kind());
             case DELETE -> Icon.DELETE;
             case TTL -> Icon.CLOCK;
+            case REPLACE -> Icon.EDIT;
             case RESTORE -> Icon.HISTORY;
             case MOVE, COPY, COMPARE, FILES, UNDO, REDO -> Icon.COPY;
         };

@@ -44,7 +44,7 @@ public enum ChangeKind {
 
     public static ChangeKind of(TaskLabel.Activity activity) {
         return switch (activity) {
-            case WRITE -> WRITE;
+            case WRITE, REPLACE -> WRITE;
             case REQUEST -> COMMAND;
             case MOVE -> MOVE;
             case COPY -> COPY;

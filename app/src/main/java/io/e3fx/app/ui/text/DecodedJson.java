@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A text with the escapes of its JSON strings decoded, and the way back to the source. {@link JsonStrings} decides
@@ -114,6 +115,12 @@ final class DecodedJson {
             out.append(isQuoted && !isDelimiter ? escaped(c) : c);
         }
         return Optional.of(out.toString());
+    }
+
+    /** Escapes only what a JSON string cannot contain. */
+    static String withRequiredEscapes(String text) {
+        DecodedJson plain = new DecodedJson("");
+        return text.chars().mapToObj(c -> plain.escaped((char) c)).collect(Collectors.joining());
     }
 
     private String escaped(char c) {

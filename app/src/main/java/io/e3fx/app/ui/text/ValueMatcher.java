@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
+import java.util.stream.IntStream;
 
 /**
  * Finds a pattern in a value, both as it is written and with the escapes of its JSON strings decoded. Matches are in
@@ -83,6 +84,32 @@ public final class ValueMatcher {
             return Optional.empty();
         }
         return current.equals(written) ? Optional.of(text) : json.get().escaped(text, start(), end(), positions);
+    }
+
+    /** Like {@link #replacement}, and also escapes the text if the match is inside a JSON string and spells no escape. */
+    public Optional<String> literalReplacement(String template) {
+        boolean needsEscapes = current.equals(written)
+                && !written.matcher.group().contains("\\")
+                && IntStream.rangeClosed(start(), end()).allMatch(positions::isInString);
+        return replacement(template).map(text -> needsEscapes ? DecodedJson.withRequiredEscapes(text) : text);
+    }
+
+    /** Whether the match neither starts nor ends inside a word or a number. */
+    public boolean isWholeWord() {
+        // The letter of an escaped line break is not part of a word.
+        boolean followsEscape = json.filter(it -> start() > 0 && it.splitsEscape(start() - 1, start() - 1))
+                .isPresent();
+        return (followsEscape || !isInsideWord(startInMatchedText())) && !isInsideWord(endInMatchedText());
+    }
+
+    private boolean isInsideWord(int at) {
+        String text = matchedText();
+        return at > 0 && at < text.length() && isOfWord(text.codePointBefore(at)) && isOfWord(text.codePointAt(at));
+    }
+
+    /** Chinese has no spaces between its words. */
+    private static boolean isOfWord(int c) {
+        return c == '_' || (Character.isLetterOrDigit(c) && !Character.isIdeographic(c));
     }
 
     /** The next match in one form of the value. */

@@ -5,15 +5,19 @@ import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.JsonEscapes;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.Formats;
+import io.e3fx.keyspace.syntax.Token;
 import java.nio.charset.Charset;
 import java.util.Optional;
 
 /** Replaces all matches in a value that is not open, by the rules of the editor's Replace. Immutable. */
-public record Replacement(String query, TimedPattern.Case caseRule, TimedPattern.Kind kind, String by) {
+public record Replacement(
+        String query, TimedPattern.Case caseRule, TimedPattern.Kind kind, String by, boolean isWholeWord) {
 
     public sealed interface Result {
         /** The new value. It still has the matches whose replacement could have corrupted JSON. */
-        record Replaced(Bytes value, int skippedCount) implements Result {}
+        record Replaced(Bytes value, int count, int skippedCount) implements Result {}
 
         record Unchanged(Reason reason) implements Result {}
 
@@ -51,10 +55,35 @@ public record Replacement(String query, TimedPattern.Case caseRule, TimedPattern
                 : result;
     }
 
+    /** Counts the replacements that are not inside a longer word or number. */
+    public int countWholeWords(Bytes value, Charset charset) {
+        return new Replacement(query, caseRule, kind, by, true).in(value, charset) instanceof Result.Replaced done
+                ? done.count()
+                : 0;
+    }
+
+    /** Whether the value is YAML, and a {@code #} of the new text would start a comment in it. */
+    public boolean startsYamlComment(Bytes value, Charset charset) {
+        // A single line needs its line break to count as YAML.
+        if (!by.contains("#") || Format.guess(EncodedText.toUtf8(value, charset).text() + "\n#") != Format.YAML) {
+            return false;
+        }
+        Replacement harmless = new Replacement(query, caseRule, kind, by.replace('#', 'x'), isWholeWord);
+        return commentChars(value, charset) > harmless.commentChars(value, charset);
+    }
+
+    private int commentChars(Bytes value, Charset charset) {
+        Bytes after = in(value, charset) instanceof Result.Replaced done ? done.value() : value;
+        return Formats.tokens(Format.YAML, EncodedText.toUtf8(after, charset).text()).stream()
+                .filter(token -> token.kind() == Token.Kind.COMMENT)
+                .mapToInt(token -> token.to() - token.from())
+                .sum();
+    }
+
     private Result in(EncodedText stored, Expansion shown) {
-        return switch (new TextSearch(query, caseRule, kind).replaceAll(shown.text(), by)) {
+        return switch (new TextSearch(query, caseRule, kind).replaceLiterally(shown.text(), by, isWholeWord)) {
             case TextSearch.Result.Replaced done
-            when done.count() > 0 -> encode(shown.store(done.text()), stored, done.skippedCount());
+            when done.count() > 0 -> encode(shown.store(done.text()), stored, done);
             case TextSearch.Result.Replaced done ->
                 new Result.Unchanged(done.skippedCount() > 0 ? Reason.BREAKS_ESCAPE : Reason.NO_MATCH);
             case TextSearch.Result.Found _ -> new Result.Unchanged(Reason.NO_MATCH);
@@ -63,13 +92,13 @@ public record Replacement(String query, TimedPattern.Case caseRule, TimedPattern
         };
     }
 
-    private static Result encode(String text, EncodedText stored, int skippedCount) {
+    private static Result encode(String text, EncodedText stored, TextSearch.Result.Replaced done) {
         EncodedText replaced = EncodedText.encode(text, stored.charset());
         if (replaced.missingAt().isPresent()) {
             return new Result.Unchanged(Reason.MISSING_CHARACTER);
         }
         return replaced.bytes().equals(stored.bytes())
                 ? new Result.Unchanged(Reason.SAME)
-                : new Result.Replaced(replaced.bytes(), skippedCount);
+                : new Result.Replaced(replaced.bytes(), done.count(), done.skippedCount());
     }
 }

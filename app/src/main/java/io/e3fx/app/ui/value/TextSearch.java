@@ -6,6 +6,8 @@ import io.e3fx.app.ui.text.TimedPattern.Case;
 import io.e3fx.app.ui.text.TimedPattern.Kind;
 import io.e3fx.app.ui.text.ValueMatcher;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.PatternSyntaxException;
 
@@ -84,16 +86,29 @@ record TextSearch(String query, Case caseRule, Kind kind) {
 
     /** Returns the text with all matches replaced. */
     Result replaceAll(String text, String by) {
+        return replaceAll(text, _ -> true, matcher -> matcher.replacement(replacement(by)));
+    }
+
+    /** Like {@link #replaceAll(String, String)}, but the new text means itself inside a JSON string. */
+    Result replaceLiterally(String text, String by, boolean isWholeWord) {
+        return replaceAll(
+                text,
+                matcher -> !isWholeWord || matcher.isWholeWord(),
+                matcher -> matcher.literalReplacement(replacement(by)));
+    }
+
+    private Result replaceAll(
+            String text, Predicate<ValueMatcher> counts, Function<ValueMatcher, Optional<String>> replace) {
         return guarded(text, matcher -> {
             StringBuilder out = new StringBuilder(text.length());
             int count = 0;
             int skippedCount = 0;
             int copiedTo = 0;
             while (matcher.find()) {
-                if (matcher.end() == matcher.start()) {
+                if (matcher.end() == matcher.start() || !counts.test(matcher)) {
                     continue;
                 }
-                Optional<String> replaced = matcher.replacement(replacement(by));
+                Optional<String> replaced = replace.apply(matcher);
                 if (replaced.isEmpty()) {
                     skippedCount++;
                     continue;

@@ -48,7 +48,9 @@ public final class Plan implements AutoCloseable {
         /** An import in which the user has chosen to give every key the TTL in the file, or none. */
         FROM_FILE_WITH_TTLS,
         /** A copy from a snapshot. {@link RestoredLease} decides the leases. */
-        FROM_SNAPSHOT;
+        FROM_SNAPSHOT,
+        /** Keys get new values that were made from their own, and keep their leases. One transaction is all or none. */
+        REPLACE;
 
         boolean isFromFile() {
             return this == FROM_FILE || this == FROM_FILE_WITH_TTLS;
@@ -112,6 +114,20 @@ public final class Plan implements AutoCloseable {
     /** Restores keys that are in the given files, which the plan then owns. Blocks. */
     public static Plan restoring(List<KeyEntry> keys, Set<Long> liveLeases, Instant now, DiskLists files) {
         return of(new PlanOrigin(Kind.RESTORE, now), keys, liveLeases, PlannedDeletes.NONE, files);
+    }
+
+    /** Returns a plan that overwrites the versions in the puts. They are in the given files, which it then owns. Blocks. */
+    public static Plan replacing(
+            List<PlanItem<KeyEntry>> puts, boolean hasTransactions, Instant readAt, DiskLists files) {
+        PlanOrigin origin = new PlanOrigin(Kind.REPLACE, readAt);
+        PutIndex index = new PutIndex(origin, List.of(), hasTransactions);
+        puts.forEach(index::add);
+        return new Plan(
+                origin,
+                new PlannedPuts(new Targets.Flat(puts, List.of()), index),
+                PlannedDeletes.NONE,
+                OnExisting.OVERWRITE,
+                files);
     }
 
     public static Plan deleting(List<Write> deletes) {

@@ -56,7 +56,7 @@ public record PlanOrigin(
         boolean hasEqualValue = source.value().equals(target.value());
         return switch (kind) {
             case MOVE -> false;
-            case COPY, IMPORT, FROM_FILE -> hasEqualValue;
+            case COPY, IMPORT, FROM_FILE, REPLACE -> hasEqualValue;
             case RESTORE, FROM_SNAPSHOT, FROM_FILE_WITH_TTLS -> hasEqualValue && hasSameExpiry(source, target);
         };
     }
@@ -72,7 +72,10 @@ public record PlanOrigin(
     }
 
     boolean changesLease(PlanItem<?> item) {
-        if (kind.isFromFile() || item.targetState() != TargetState.TAKEN || isVacated(item)) {
+        if (kind.isFromFile()
+                || kind == Plan.Kind.REPLACE
+                || item.targetState() != TargetState.TAKEN
+                || isVacated(item)) {
             return false;
         }
         return item.existing().isPresent()
@@ -84,9 +87,10 @@ public record PlanOrigin(
     }
 
     boolean keepsTtl(PlanItem<KeyEntry> item) {
-        return kind == Plan.Kind.FROM_FILE
+        boolean givesNoTtl = kind == Plan.Kind.REPLACE
+                || (kind == Plan.Kind.FROM_FILE && !item.source().expires());
+        return givesNoTtl
                 && item.targetState() == TargetState.TAKEN
-                && !item.source().expires()
                 && item.existing().filter(KeyEntry::expires).isPresent();
     }
 

@@ -11,6 +11,7 @@ import io.e3fx.client.kv.Mutation.Group;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
@@ -58,6 +59,10 @@ public final class PlanRun implements Job {
         if (plan.isStopped()) {
             task.stop();
         }
+        if (plan.kind() == Plan.Kind.REPLACE && task.hasTransactions() && !plan.needsSeveralTransactions()) {
+            putAllOrNone(task);
+            return task.report();
+        }
         if (task.hasTransactions()) {
             LoggedRun.run(keys, destination.bulk(), task, run -> log(run, task));
             return task.report();
@@ -87,6 +92,19 @@ public final class PlanRun implements Job {
                         new Destination.Puts(List.of(), List.of(), isMove(), source -> ttl(source, now)), task::skip);
         plan.emptiedDirectories().forEach(run::addEmptied);
         run.addDeletes(plan.deletes(), plan.forcesOneTransaction());
+    }
+
+    private void putAllOrNone(MutationTask task) {
+        Instant now = clock.instant();
+        List<Write> puts = plan.puts().stream()
+                .map(item -> edits(item, now).getFirst().write())
+                .toList();
+        // A conflict is reported for each of its keys, and any other outcome once for the whole group.
+        task.apply(
+                List.of(new Group(puts)),
+                failed -> task.fail(
+                        MutationTask.failure(failed, Optional.empty()),
+                        failed.outcome() instanceof WriteOutcome.Conflict ? 1 : puts.size()));
     }
 
     private void putWithoutTransactions(MutationTask task) {
@@ -161,7 +179,7 @@ public final class PlanRun implements Job {
     private Optional<Ttl> ttl(Stored source, Instant now) {
         if (source.lease() != 0) {
             return switch (plan.kind()) {
-                case MOVE, COPY -> Optional.of(new Ttl.OnLease(source.lease()));
+                case MOVE, COPY, REPLACE -> Optional.of(new Ttl.OnLease(source.lease()));
                 case RESTORE, FROM_SNAPSHOT ->
                     Optional.of(RestoredLease.of(source.lease(), source.ttl(), 0, plan.liveLeases())
                             .ttl());

@@ -86,7 +86,9 @@ public sealed interface TaskFailure {
             /** The user may not read the destination key. */
             UNREADABLE,
             /** The key exists at the destination, but it is unknown whether it exists at the source. */
-            UNKNOWN_AT_SOURCE
+            UNKNOWN_AT_SOURCE,
+            /** A replacement leaves the value as it is. The preview says why. */
+            OMITTED
         }
 
         /** Creates a failure caused by the key itself. */

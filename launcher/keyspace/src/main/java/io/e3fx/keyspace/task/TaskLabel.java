@@ -22,6 +22,8 @@ public record TaskLabel(Activity activity, String subject) {
         TTL,
         /** Earlier values are restored. */
         RESTORE,
+        /** Text is replaced in values. */
+        REPLACE,
         UNDO,
         REDO
     }

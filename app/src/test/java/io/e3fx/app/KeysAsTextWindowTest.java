@@ -33,10 +33,11 @@ class KeysAsTextWindowTest extends KitWindow {
 
         paste(clipboard().replace("west", "east")
                 + "\netcdctl del /shop/note\netcdctl --endpoints prod:2379 put port 1\netcdctl put cert $C");
+        driver.click("#differences-DOUBTFUL");
         driver.expect("the preview", () -> driver.shows("Create 1 key, overwrite 1 key"));
         assertThat(driver.showsPartly("1 other command is skipped: line 3 (not a plain put: etcdctl del /shop/note)"))
                 .isTrue();
-        assertThat(driver.showsPartly("2 puts are skipped: line 2 (line 3, which is skipped, may change"))
+        assertThat(driver.showsPartly("1 put is skipped: line 5 ($C is unknown"))
                 .isTrue();
         assertThat(driver.showsPartly("The commands name prod:2379")).isTrue();
         var dialog = driver.dialogs().getFirst();
@@ -49,7 +50,7 @@ class KeysAsTextWindowTest extends KitWindow {
         driver.expect(
                 "the reply",
                 () -> get("/shop/host").equals("db-east") && get("port").equals("1"));
-        driver.expect("the result", () -> driver.showsToast("2 puts were skipped, starting with line 2"));
+        driver.expect("the result", () -> driver.showsToast("1 put was skipped: line 5"));
 
         driver.choose(ChangesTool.UNDO);
         driver.expect(
@@ -62,7 +63,7 @@ class KeysAsTextWindowTest extends KitWindow {
         put("/shop/a", "1");
         put("/shop/token", "secret");
         openDirectory(ApiVersion.V3);
-        paste("etcdctl put /shop/a 2\netcdctl put /shop/token \"$(cat token)\"");
+        paste("etcdctl put /shop/a 2\n# etcdctl put /shop/token new");
         driver.click("#differences-find");
         driver.expect("the key", () -> driver.shows("Overwrite 1 key") && driver.shows("/shop/token"));
         assertThat(driver.shows("Skip")).isTrue();
@@ -70,6 +71,40 @@ class KeysAsTextWindowTest extends KitWindow {
 
         driver.expect("the put", () -> get("/shop/a").equals("2"));
         assertThat(get("/shop/token")).isEqualTo("secret");
+    }
+
+    @Test
+    void selectsNoPutOfAScriptThatIsNotPlainUntilOneClick() {
+        put("/shop/db", "old");
+        put("/shop/other", "1");
+        openDirectory(ApiVersion.V3);
+        paste("""
+                etcdctl put /shop/new 1
+                if [ -z "$PROD" ]; then
+                  etcdctl put /shop/db test-db
+                else
+                  etcdctl put /shop/db prod-db
+                fi""");
+
+        driver.expect("the line", () -> driver.showsPartly("e3fx does not follow line 2 (if [ -z"));
+        assertThat(driver.showsPartly("line 3 (/shop/db = test-db), line 5 (/shop/db = prod-db)"))
+                .isTrue();
+        assertThat(driver.isUsable("#dialog-action")).isFalse();
+        assertThat(driver.isUsable("#differences-find")).isFalse();
+        driver.click("#differences-DOUBTFUL");
+        driver.click("Create 1 key, overwrite 1 key");
+        driver.expect(
+                "the puts",
+                () -> get("/shop/new").equals("1") && get("/shop/db").equals("prod-db"));
+    }
+
+    @Test
+    void homeSaysWherePutLinesGo() {
+        driver.click("#address");
+        paste("ETCDCTL_API=3 etcdctl put /a 1\netcdctl put /b 2\n");
+
+        driver.expect("the hint", () -> driver.showsPartly("click its tree of keys, and paste them there"));
+        assertThat(driver.dialogs()).isEmpty();
     }
 
     @Test

@@ -14,6 +14,11 @@ public final class AddressField extends CustomTextField {
         this.onCommand = onCommand;
     }
 
+    /** Whether a command only writes keys, and so gives nothing to connect to. */
+    public static boolean hasOnlyPuts(String command) {
+        return PastedConnection.hasOnlyPuts(command);
+    }
+
     @Override
     public void paste() {
         String text = ClipboardText.read();

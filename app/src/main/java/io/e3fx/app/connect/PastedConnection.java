@@ -16,7 +16,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a pasted command puts into the Connect dialog. Immutable.
@@ -47,10 +49,39 @@ record PastedConnection(
     static PastedConnection parse(String text) throws InvalidFieldException {
         try {
             // Web pages put no-break spaces between the words.
-            return of(PastedScript.parse(text.replace('\u00a0', ' ')).connection());
+            PastedScript script = PastedScript.parse(text.replace('\u00a0', ' '));
+            return of(connecting(script).or(() -> etcdctl(script).findFirst()).orElseThrow());
         } catch (UnsupportedSyntaxException e) {
             throw new InvalidFieldException(Field.PASTED_SYNTAX, String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Whether the text has puts, and does not say where to connect. */
+    static boolean hasOnlyPuts(String text) {
+        try {
+            PastedScript script = PastedScript.parse(text);
+            return connecting(script).isEmpty() && script.commands().stream().anyMatch(PastedCommand::isPut);
+        } catch (UnsupportedSyntaxException _) {
+            return false;
+        }
+    }
+
+    /** Returns the first command with connection flags, or else the first that has a wrapper or variables. */
+    private static Optional<PastedCommand> connecting(PastedScript script) {
+        return Stream.<Predicate<PastedCommand>>of(
+                        PastedCommand::hasConnectionFlags,
+                        command -> command.hops().stream().anyMatch(hop -> !(hop instanceof Hop.Unknown)),
+                        command -> command.variables().keySet().stream()
+                                .anyMatch(name -> ConnectionOption.ofVariable(name)
+                                        .filter(option -> option != ConnectionOption.API)
+                                        .isPresent()))
+                .flatMap(test -> etcdctl(script).filter(test))
+                .findFirst();
+    }
+
+    private static Stream<PastedCommand> etcdctl(PastedScript script) {
+        return Stream.concat(script.commands().stream(), Stream.of(script.atEnd()))
+                .filter(command -> command.program() == PastedCommand.Program.ETCDCTL);
     }
 
     private static PastedConnection of(PastedCommand command) throws InvalidFieldException, UnsupportedSyntaxException {
@@ -92,6 +123,9 @@ record PastedConnection(
             options.put(ConnectionOption.ENDPOINTS, address);
         }
         command.possibleFlags().ifPresent(word -> notes.add(new Note("skipped", word.text(), "")));
+        if (command.isPut()) {
+            notes.add(new Note("put", "", ""));
+        }
         return new PastedConnection(options, !command.hops().isEmpty(), ssh, sshKey, tunnel, notes);
     }
 

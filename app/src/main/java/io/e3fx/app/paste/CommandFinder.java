@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds commands behind their aliases and wrappers. It does not decide whether they run; {@link ScriptReader} does.
+ * Finds commands behind their aliases and wrappers. It does not decide whether they run.
  * Confined to one thread.
  */
 final class CommandFinder {
@@ -26,7 +26,6 @@ final class CommandFinder {
     private static final int MAX_STATEMENTS = 1000;
 
     private static final Set<String> SHELLS = Set.of("sh", "bash", "zsh", "ash", "dash", "su");
-    private static final Set<String> KEYWORDS = Set.of("if", "then", "else", "elif", "while", "until", "do", "{", "!");
 
     /** The commands that may be typed without {@code etcdctl} in front. */
     private static final Pattern BARE = Pattern.compile(
@@ -78,14 +77,14 @@ final class CommandFinder {
      */
     record Found(List<PastedCommand> commands, List<Nested> scripts, boolean opensShell) {}
 
-    /** Removes the aliases and wrappers of one statement, and applies them to the context. Reads no nested script. */
-    static Found inStatement(List<Word> words, Context context, Map<String, Word> aliases, boolean mayBeBare)
-            throws UnsupportedSyntaxException {
+    /** Removes the wrappers of one statement, and applies them to the context. Reads no nested script. */
+    static Found inStatement(List<Word> words, Context context, boolean mayBeBare) throws UnsupportedSyntaxException {
         CommandFinder finder = new CommandFinder(false, false);
-        finder.aliases.putAll(aliases);
         finder.depth = mayBeBare ? 1 : 2;
-        boolean opensShell = finder.run(new ArrayDeque<>(words), context) && finder.others.isEmpty();
-        return new Found(finder.commands, finder.unread, opensShell);
+        Deque<Word> rest = new ArrayDeque<>(words);
+        boolean mayOpenShell = finder.run(rest, context);
+        boolean runsFile = rest.stream().skip(1).anyMatch(word -> !word.text().startsWith("-"));
+        return new Found(finder.commands, finder.unread, mayOpenShell && !runsFile);
     }
 
     /** Reads a script, and returns the context in which a further line would run. */
@@ -123,12 +122,15 @@ final class CommandFinder {
             if (++statementCount > MAX_STATEMENTS) {
                 throw new UnsupportedSyntaxException("\u2026");
             }
-            ShellWords.Statement statement = shell.next(logins.getFirst().variables);
+            ShellWords.Statement statement = shell.next(logins.getFirst().variables::get);
             promptHost = depth == 1 ? shell.promptHost() : promptHost;
             if (Set.of("||", "&", "(", ")").contains(statement.end())) {
                 others.add(statement.end());
             }
             if (statement.words().isEmpty()) {
+                continue;
+            } else if (statement.end().equals(ShellWords.KEYWORD)) {
+                others.add(statement.words().getFirst().text());
                 continue;
             }
             isPiped = statement.end().equals("|") || statement.end().equals("|&");
@@ -155,20 +157,20 @@ final class CommandFinder {
     /** Gives the remaining lines to a command that would prompt for them. For others, they are further commands. */
     private void takeTypedInput(ShellWords shell) {
         PastedCommand last = commands.getLast();
-        boolean prompts =
-                last.isNamed("txn") || (last.isNamed("user") && !shell.rest().contains("etcdctl"));
-        if (prompts && last.input().marked().isEmpty() && !shell.rest().isBlank()) {
+        String rest = last.isNamed("txn") || last.isNamed("user") ? shell.peek(ShellWords.REST) : "";
+        boolean prompts = last.isNamed("txn") || !rest.contains("etcdctl");
+        if (prompts && last.input().marked().isEmpty() && !rest.isBlank()) {
             commands.set(
                     commands.size() - 1,
                     new PastedCommand(
                             last.program(),
                             last.arguments(),
                             last.variables(),
-                            new Word(shell.rest()),
+                            new Word(rest),
                             last.isRedirected(),
                             last.hops(),
                             last.promptHost()));
-            shell.skipRest();
+            shell.skip(ShellWords.REST);
         }
     }
 
@@ -196,15 +198,7 @@ final class CommandFinder {
         String first = words.getFirst().text();
         List<Word> rest = words.subList(1, words.size());
         Context shell = logins.getFirst();
-        if (KEYWORDS.contains(first)) {
-            others.add(first);
-            List<Word> inner = words.stream()
-                    .dropWhile(word -> KEYWORDS.contains(word.text()))
-                    .toList();
-            if (!inner.isEmpty()) {
-                statement(inner, context, logins);
-            }
-        } else if (words.stream().allMatch(Word::isAssignment) || first.matches("export|declare|readonly|local|set")) {
+        if (words.stream().allMatch(Word::isAssignment) || first.matches("export|declare|readonly|local|set")) {
             words.stream().filter(Word::isAssignment).forEach(shell::assign);
         } else if (first.matches("unset|read|for")) {
             rest.forEach(name -> shell.variables.remove(name.text()));
@@ -274,7 +268,7 @@ final class CommandFinder {
         if (alias != null && expanded.add(words.getFirst().text())) {
             words.removeFirst();
             ShellWords.Statement body =
-                    new ShellWords(alias.marked(), OperatingSystem.current(), false).next(context.variables);
+                    new ShellWords(alias.marked(), OperatingSystem.current(), false).next(context.variables::get);
             if (!body.end().isEmpty() || body.isRedirected()) {
                 throw new UnsupportedSyntaxException("alias");
             }

@@ -27,7 +27,7 @@ public enum ConnectionOption {
         return flag.startsWith("-") ? named(flag.replaceFirst("^--?", "")) : Optional.empty();
     }
 
-    static Optional<ConnectionOption> ofVariable(String name) {
+    public static Optional<ConnectionOption> ofVariable(String name) {
         return name.startsWith("ETCDCTL_")
                 ? named(name.substring("ETCDCTL_".length()).replace('_', '-').toLowerCase(Locale.ROOT))
                 : Optional.empty();

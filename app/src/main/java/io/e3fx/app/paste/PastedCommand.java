@@ -84,7 +84,7 @@ public record PastedCommand(
     }
 
     /** Whether a flag, and not only a variable, sets a connection option. */
-    boolean hasConnectionFlags() {
+    public boolean hasConnectionFlags() {
         return !flags().options().isEmpty();
     }
 

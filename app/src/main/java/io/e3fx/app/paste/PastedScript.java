@@ -1,9 +1,7 @@
 package io.e3fx.app.paste;
 
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The etcdctl and curl commands in pasted text. The text may have prompts, comments, wrappers such as {@code sudo},
@@ -34,25 +32,5 @@ public record PastedScript(List<PastedCommand> commands, PastedCommand atEnd, Li
         boolean isEmpty = script.commands().isEmpty()
                 && script.atEnd().connectionOptions().isEmpty();
         return isEmpty && text.contains("# ") ? CommandFinder.read(text, true) : script;
-    }
-
-    /**
-     * Returns the command that says where to connect: the first with connection flags, or else the first that has a
-     * wrapper or variables.
-     */
-    public PastedCommand connection() {
-        List<PastedCommand> candidates = Stream.concat(commands.stream(), Stream.of(atEnd))
-                .filter(command -> command.program() == PastedCommand.Program.ETCDCTL)
-                .toList();
-        return Stream.<Predicate<PastedCommand>>of(
-                        PastedCommand::hasConnectionFlags,
-                        command -> command.hops().stream().anyMatch(hop -> !(hop instanceof Hop.Unknown)),
-                        command -> command.variables().keySet().stream()
-                                .anyMatch(name -> ConnectionOption.ofVariable(name)
-                                        .filter(option -> option != ConnectionOption.API)
-                                        .isPresent()))
-                .flatMap(test -> candidates.stream().filter(test))
-                .findFirst()
-                .orElse(candidates.getFirst());
     }
 }

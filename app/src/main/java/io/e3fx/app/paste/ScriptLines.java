@@ -13,27 +13,35 @@ final class ScriptLines {
      *
      * @param first the number of its first line in the text, from 1
      */
-    record Line(int first, int last, String source, ScriptReader.Found found) {}
+    record Line(int first, int last, String prompt, String source, List<Write> writes) {}
+
+    /** Bounds the work, because each error may have read to the end of the text. */
+    private static final int MAX_SYNTAX_ERRORS = 20;
 
     /** A comment, or the fence that a chat puts around code. */
     private static final Pattern COMMENT = Pattern.compile("[ \\t]*(#[^\\n]*|```\\w*[ \\r]*)(\\n|\\z)");
 
-    /** A sentence such as "Here's the data", whose apostrophe would quote the following lines. */
-    private static final Pattern SENTENCE = Pattern.compile("\\p{Lu}[\\p{L} ,:]*(?<! )'\\p{Ll}[^\\n]*\\n");
+    /** What etcdctl prints for a put, or a sentence such as "Run these:" or "Here's the data". */
+    private static final Pattern PROSE = Pattern.compile("(OK|[\\p{Lu}\\p{Lo}][\\p{L}\\d ,\uff0c]*+[.:!?\u3002\uff1a]"
+            + "|\\p{Lu}[\\p{L} ,:]*(?<! )'\\p{Ll}[^\\n]*)[ \\r]*(\\n|\\z)");
 
-    /** A YAML entry with its indented lines. A capital letter, as in "Run:", rather starts an introduction to code. */
-    private static final Pattern YAML_ENTRY =
-            Pattern.compile("( *+)(?:(?:- +)?(?:[a-z_/][\\w./-]*+|\"[^\"\\n]*+\"):(?=\\s)[^\\n]*+"
-                    + "|(?:[^\\s#][^\\n:]{0,200}:|-) +[|>][-+\\d]{0,2} *\\r?(?=\\n))"
-                    + "(?:\\n(?:\\1 [^\\n]*+|\\r?(?=\\n)))*+\\n?");
+    private static final Pattern PROMPT = Pattern.compile("[ \\t]*+(?:" + Prompts.PROMPT + ")");
+    private static final Pattern ANY_LINE = Pattern.compile("[^\\n]*+\\n?");
 
     private final ShellWords shell;
-    private final ScriptReader reader;
+    final ScriptReader reader = new ScriptReader();
     private int number = 1;
+    private int syntaxErrors;
+
+    /** Whether the text is a transcript, in which a line without a prompt is output. */
+    private boolean hasPrompts;
 
     private ScriptLines(String text) {
         shell = ShellWords.exact(text, OperatingSystem.current());
-        reader = new ScriptReader(text);
+        hasPrompts = text.lines()
+                .filter(line -> line.contains("etcdctl"))
+                .limit(1)
+                .anyMatch(line -> PROMPT.matcher(line).lookingAt());
     }
 
     /** A CRLF inside quotes is data, unless the script's own lines end that way. The text must have no NUL. */
@@ -49,30 +57,38 @@ final class ScriptLines {
 
     Line next() {
         int start = shell.position();
-        ScriptReader.Found found;
+        String prompt = shell.peek(PROMPT).strip();
+        List<Write> writes;
         if (shell.skip(COMMENT)) {
-            found = new ScriptReader.Found(commentedPuts(shell.since(start).strip()), List.of(), false);
-        } else if (shell.skip(SENTENCE) || shell.skip(YAML_ENTRY)) {
-            List<Write> writes = Write.mentioned(shell.since(start), Reason.DATA);
-            found = new ScriptReader.Found(writes, List.of(), writes.isEmpty());
+            // The number sign before a command may be root's prompt, so the user may expect that put.
+            String comment = shell.since(start).strip();
+            boolean mayBePut = Prompts.HASH.matcher(comment).lookingAt() && comment.matches(".* (put|set) .*");
+            writes = mayBePut ? Write.mentioned(comment, Reason.COMMENT) : List.of();
+        } else if (prompt.isEmpty() && shell.skip(hasPrompts ? ANY_LINE : PROSE)) {
+            writes = Write.mentioned(shell.since(start), hasPrompts ? Reason.OUTPUT : Reason.DATA);
+            if (!writes.isEmpty()) {
+                reader.unfollow(number);
+            }
         } else {
-            found = reader.line(shell);
+            writes = code(start);
         }
         String source = shell.since(start);
-        Line line = new Line(number, number + countBreaks(source.stripTrailing()), source, found);
+        hasPrompts |= !prompt.isEmpty() && source.contains("etcdctl");
+        Line line = new Line(number, number + countBreaks(source.stripTrailing()), prompt, source, writes);
         number += countBreaks(source);
         return line;
     }
 
-    /** The number sign before a command may be root's prompt, so the user may expect that put. */
-    private static List<Write> commentedPuts(String comment) {
-        if (!Prompts.HASH.matcher(comment).lookingAt()) {
-            return List.of();
+    /** After unreadable syntax, such as an apostrophe in prose, reading continues on the next line. */
+    private List<Write> code(int start) {
+        try {
+            return reader.line(shell, number);
+        } catch (UnsupportedSyntaxException _) {
+            reader.unfollow(number);
+            shell.returnTo(start);
+            shell.skip(++syntaxErrors > MAX_SYNTAX_ERRORS ? ShellWords.REST : ANY_LINE);
+            return Write.mentioned(shell.since(start), Reason.SYNTAX);
         }
-        return Write.mentioned(comment, Reason.COMMENT).stream()
-                .filter(Write::isPut)
-                .map(put -> put.withKeys(List.of()))
-                .toList();
     }
 
     private static int countBreaks(String source) {

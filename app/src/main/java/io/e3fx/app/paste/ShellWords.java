@@ -5,7 +5,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -25,8 +24,8 @@ public final class ShellWords {
      *
      * @param input the here-document, here-string or file that it reads
      * @param writesFile whether it redirects output that it does not merely discard or merge
-     * @param end the operator or line break that ended it; empty at the end of the text. An exact reader also returns
-     *     a keyword with {@link #KEYWORD}, and a function's name with {@link #FUNCTION}.
+     * @param end the operator or line break that ended it; empty at the end of the text. A keyword or the
+     *     head of a function is a statement of its own, and ends with {@link #KEYWORD}.
      * @param mayBeComment whether it followed a number sign
      */
     record Statement(
@@ -38,11 +37,12 @@ public final class ShellWords {
             boolean mayBeComment) {}
 
     static final String KEYWORD = " ";
-    static final String FUNCTION = "()";
+    static final Pattern REST = Pattern.compile("(?s).*");
 
-    private static final Pattern OPENING =
-            Pattern.compile("(if|then|else|elif|while|until|do|time(?! +-)|[{!])(?=[\\s(])"
-                    + "|function +([\\w.:-]+)(?: *\\( *\\))?|([\\w.:-]{1,100}) *\\( *\\)");
+    /** A keyword that a command follows, or the head of a function. */
+    private static final Pattern OPENING = Pattern.compile("(?:if|then|else|elif|while|until|do|[{!])(?=[\\s(])"
+            + "|function +[\\w.:-]+(?: *\\( *\\))?|[\\w.:-]{1,100} *\\( *\\)");
+
     private static final Pattern DISCARDED =
             Pattern.compile("(?i) *(/dev/(null|stderr|stdout)|nul|\\$null)(?![^\\s;&|)])|(?<=&)[12-]");
     private static final Pattern DEFAULT = Pattern.compile("\\$\\{\\w+(:?)-(?:\"([^\"'`\\\\(]*)\"|([^\"'`\\\\(~*]*))}");
@@ -109,7 +109,7 @@ public final class ShellWords {
 
     /** Returns the words of a line that has one command, without variables, pipes or redirection. */
     public static List<String> split(String line, OperatingSystem os) throws UnsupportedSyntaxException {
-        Statement statement = new ShellWords(line.strip(), os, false).next(Map.of());
+        Statement statement = new ShellWords(line.strip(), os, false).next(_ -> null);
         List<String> values = new ArrayList<>();
         for (Word word : statement.words()) {
             values.add(word.value());
@@ -131,11 +131,6 @@ public final class ShellWords {
         return promptHost;
     }
 
-    /** Returns the text that has not been read. */
-    String rest() {
-        return text.substring(position);
-    }
-
     /** Returns the text that has been read since a position. */
     String since(int start) {
         return text.substring(start, position);
@@ -150,12 +145,19 @@ public final class ShellWords {
         return take(pattern) != null;
     }
 
-    void skipRest() {
-        position = text.length();
+    /** Returns a match at the position without reading it; empty if there is none. */
+    String peek(Pattern pattern) {
+        Matcher match = at(pattern);
+        return match.lookingAt() ? match.group() : "";
     }
 
-    Statement next(Map<String, Word> known) throws UnsupportedSyntaxException {
-        return next(known::get);
+    /** Discards a statement that could not be read. */
+    void returnTo(int start) {
+        position = start;
+        hereStart = -1;
+        target = Target.ARGUMENT;
+        word.setLength(0);
+        isInWord = false;
     }
 
     /** Reads the next statement, which may have no words, and replaces the given variables in it. */
@@ -166,7 +168,12 @@ public final class ShellWords {
         isRedirected = false;
         writesFile = false;
         boolean mayBeComment = start();
-        String end = isExact && !isInWord ? opening() : "";
+        Matcher opening = isInWord ? null : take(OPENING);
+        String end = "";
+        if (opening != null) {
+            add(opening.group());
+            end = KEYWORD;
+        }
         while (hasNext() && end.isEmpty()) {
             end = step();
         }
@@ -176,19 +183,6 @@ public final class ShellWords {
         }
         position = position == hereStart ? hereEnd : position;
         return new Statement(words, input, isRedirected, writesFile, end, mayBeComment);
-    }
-
-    /** Reads a keyword that a command follows, or a function's name. Returns the statement's end if there is one. */
-    private String opening() {
-        Matcher opening = take(OPENING);
-        if (opening == null) {
-            return "";
-        } else if (opening.group(1) != null) {
-            add(opening.group(1));
-            return KEYWORD;
-        }
-        add(opening.group(2) != null ? opening.group(2) : opening.group(3));
-        return FUNCTION;
     }
 
     /** Skips a prompt and detects the dialect. Returns whether a number sign was skipped. */

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A word of a command line. It may have unknown parts, such as {@code $(date)}, a placeholder, or a variable that the
@@ -47,11 +48,9 @@ public record Word(String marked) {
         return marked;
     }
 
-    List<String> unknownParts() {
+    Stream<String> unknownParts() {
         String[] parts = marked.split(MARK, -1);
-        return IntStream.range(0, parts.length / 2)
-                .mapToObj(i -> parts[2 * i + 1])
-                .toList();
+        return IntStream.range(0, parts.length / 2).mapToObj(i -> parts[2 * i + 1]);
     }
 
     /** Whether the word starts with an unknown part, so that it could be any option. */

@@ -74,6 +74,7 @@ final class Wrappers {
     }
 
     private static void ssh(Deque<Word> words, Context context) {
+        List<Word> all = List.copyOf(words);
         String user = "";
         String host = "";
         String port = "";
@@ -103,8 +104,12 @@ final class Wrappers {
                 default -> others.add("-" + option.charAt(0));
             }
         }
-        context.enter(new Hop.Ssh(
-                new Word(user + host + port), new Word(keyFile), others.stream().findFirst()));
+        context.enter(
+                new Hop.Ssh(
+                        new Word(user + host + port),
+                        new Word(keyFile),
+                        others.stream().findFirst()),
+                all.subList(0, all.size() - words.size()));
         if (!words.isEmpty()) {
             // ssh joins the remaining words, and the remote shell splits them again.
             Word script = Word.join(List.copyOf(words), " ");
@@ -148,7 +153,9 @@ final class Wrappers {
                 && positionals.size() == 2
                 && Set.of("exec", "rsh").contains(positionals.getFirst().text());
         List<String> tunnel = hasPod ? portForward(tool, forwarded, positionals.getLast(), context) : List.of();
-        context.enter(new Hop.Container(tool.program(), positionals.getLast().text(), tunnel));
+        words.addFirst(tool);
+        List<Word> wrapper = List.copyOf(words).subList(0, words.size() - rest.size());
+        context.enter(new Hop.Container(tool.program(), positionals.getLast().text(), tunnel), wrapper);
         context.variables.putAll(inner.variables);
         words.clear();
         words.addAll(rest);

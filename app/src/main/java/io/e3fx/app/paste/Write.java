@@ -5,146 +5,84 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * A command of a script that may change the cluster. Immutable.
- *
- * @param keys the keys that it may change; none if it cannot run
- */
-record Write(boolean isPut, List<Keys> keys, Target target, Outcome outcome) {
+/** A command of a script that may change the cluster. Immutable. */
+sealed interface Write {
 
-    sealed interface Outcome {}
+    /**
+     * A put whose key and value are known.
+     *
+     * @param route the words of the wrappers that run it somewhere else
+     * @param address the endpoints that it names; may be empty
+     */
+    record Put(String key, String value, boolean isV2, List<Hop> hops, List<Word> route, String address)
+            implements Write {}
 
-    /** The command runs once, and stores this value. */
-    record Stores(String key, String value, boolean isV2) implements Outcome {}
-
-    /** The command is not taken. With {@link Reason#UNKNOWN}, {@code part} is the text that cannot be read. */
-    record Skipped(Reason reason, Optional<String> part) implements Outcome {}
+    /** A command that is not taken. With {@link Reason#UNKNOWN}, {@code part} is the text that cannot be read. */
+    record Skipped(boolean isPut, Reason reason, String part) implements Write {}
 
     /** Each reason has the text {@code puts.skipped.NAME}. */
     enum Reason {
         OTHER,
-        /** An unknown program has it among its arguments. */
-        WRAPPED,
         /** It is part of a value, a here-document or a command substitution. */
         DATA,
         COMMENT,
-        PIPE,
-        BLOCK,
-        EXIT,
-        OWN,
+        /** It has no prompt, unlike other lines. */
+        OUTPUT,
         SYNTAX,
         ARGUMENTS,
         UNKNOWN
     }
 
-    /** One key, or all keys with a prefix. */
-    record Keys(String name, boolean isPrefix) {
-        static final Keys ALL = new Keys("", true);
-
-        static Keys of(Word key) {
-            return new Keys(key.marked().split(Word.MARK, 2)[0], !key.isKnown());
-        }
-    }
-
-    /** The wrappers and the address that the command names. */
-    record Target(List<String> hops, Optional<Word> address) {
-        static final Target NONE = new Target(List.of(), Optional.empty());
-
-        static Target of(PastedCommand command) {
-            List<String> hops = command.hops().stream().map(Hop::label).toList();
-            try {
-                Map<ConnectionOption, Word> options = command.connectionOptions();
-                return new Target(
-                        hops,
-                        Optional.ofNullable(options.get(ConnectionOption.ENDPOINTS))
-                                .or(() -> Optional.ofNullable(options.get(ConnectionOption.DISCOVERY)))
-                                .filter(address -> !address.marked().isEmpty()));
-            } catch (UnsupportedSyntaxException e) {
-                return new Target(hops, Optional.of(Word.unknown(String.valueOf(e.getMessage()))));
-            }
-        }
-    }
-
     /** The options that do not change what is written. */
-    private static final Pattern HARMLESS = Pattern.compile(
+    Pattern HARMLESS = Pattern.compile(
             "--(prev-kv|debug|hex|no-sync|insecure-[a-z]+|write-out|[a-z-]*timeout|keepalive-time)(=.*)?|-w.*");
 
-    private static final Pattern WITH_VALUE =
+    Pattern WITH_VALUE =
             Pattern.compile("-[wo]|--(write-out|output|[a-z-]*timeout|keepalive-time|lease|ttl|swap-with-[a-z]+)");
 
-    private static final Set<String> PUTS = Set.of("put", "set", "mk", "update");
-    private static final Set<String> DELETES = Set.of("del", "rm");
-    private static final Set<String> READS =
-            Set.of("get", "ls", "watch", "version", "help", "list", "status", "health", "cluster-health", "timetolive");
+    Pattern READ = Pattern.compile("(?s)(get|ls|version|help|cluster-health|(?!put |set |mk |update |del |rm )"
+            + "\\S+ (get|list|status|health|timetolive))( .*)?|");
 
-    private static final Pattern MENTION = Pattern.compile(
-            "(?m)(?:^[ \\t]*(?=put |del )|etcdctl(?:\\.exe)?\\s(?:[^\\n]|(?<=\\\\)\\n){0,500}?(?<!\\S))(put|set|del|rm) +"
-                    + "(?:([\"']?)([\\w/.:][\\w/.:-]*+)(\\2(?!\\S))?)?");
-
-    static Write skipped(boolean isPut, List<Keys> keys, Reason reason) {
-        return new Write(isPut, keys, Target.NONE, new Skipped(reason, Optional.empty()));
-    }
-
-    /** Returns the same command as one that is skipped, for a reason that takes precedence over its own. */
-    Write because(Reason reason) {
-        return new Write(isPut, keys, target, new Skipped(reason, Optional.empty()));
-    }
-
-    Write withKeys(List<Keys> others) {
-        return new Write(isPut, others, target, outcome);
-    }
-
-    boolean isSkippedFor(Reason reason) {
-        return outcome instanceof Skipped skipped && skipped.reason() == reason;
-    }
+    Pattern MENTION = Pattern.compile(
+            "(?m)(?:^[ \\t]*(?=put |del )|etcdctl(?:\\.exe)?\\s(?:[^\\n]|(?<=\\\\)\\n){0,500}?(?<!\\S))(put|set|del|rm) ");
 
     /** Finds what looks like a put or a delete in text that is not read as a script. */
     static List<Write> mentioned(String text, Reason reason) {
-        List<Write> writes = new ArrayList<>();
-        for (Matcher found = MENTION.matcher(text); found.find(); ) {
-            boolean isPut = PUTS.contains(found.group(1));
-            Keys keys = found.group(3) == null ? Keys.ALL : new Keys(found.group(3), found.group(4) == null || !isPut);
-            writes.add(skipped(isPut, List.of(keys), reason));
-        }
-        return writes;
-    }
-
-    /** Whether the words may be, or be followed by, the name of a command that changes a key. */
-    static boolean mayWrite(List<Word> words) {
-        for (Word word : words) {
-            if (PUTS.contains(word.text())
-                    || DELETES.contains(word.text())
-                    || word.text().equals("txn")) {
-                return true;
-            } else if (READS.contains(word.text())) {
-                return false;
-            }
-        }
-        return words.stream().anyMatch(Word::mayBeAnything);
+        return MENTION.matcher(text)
+                .results()
+                .<Write>map(found -> new Skipped(found.group(1).matches("put|set"), reason, ""))
+                .toList();
     }
 
     /** Returns what a command writes if it runs; empty if it only reads. */
-    static Optional<Write> of(PastedCommand command) {
+    static Optional<Write> of(PastedCommand command, List<Word> route) {
         if (command.program() == PastedCommand.Program.CURL) {
-            return Optional.of(skipped(false, List.of(), Reason.OTHER));
+            return Optional.of(new Skipped(false, Reason.OTHER, ""));
         }
         List<Word> operands = new ArrayList<>();
         List<String> options = new ArrayList<>();
         split(command, operands, options);
-        if (operands.isEmpty() || operands.stream().limit(2).anyMatch(word -> isRead(word, operands.getFirst()))) {
+        if (READ.matcher(Word.join(operands, " ").text()).matches()) {
             return Optional.empty();
         }
-        Write write = ofOperands(operands, options, command.input());
-        return Optional.of(new Write(write.isPut(), write.keys(), Target.of(command), write.outcome()));
-    }
-
-    /** Whether the word makes the command a read, as in {@code get} or {@code member list}. */
-    private static boolean isRead(Word word, Word name) {
-        return READS.contains(word.text()) && !PUTS.contains(name.text()) && !DELETES.contains(name.text());
+        Word name = operands.getFirst();
+        boolean isOther = name.isKnown() && !name.text().matches("put|set");
+        boolean getsMoreWords =
+                command.hops().stream().anyMatch(hop -> hop.label().matches("xargs|parallel|find"));
+        if (isOther || getsMoreWords) {
+            boolean isPut = name.text().matches("put|set|mk|update")
+                    || command.input().text().contains("put ");
+            return Optional.of(new Skipped(isPut, Reason.OTHER, ""));
+        } else if (!options.isEmpty()) {
+            return Optional.of(new Skipped(true, Reason.UNKNOWN, options.getFirst()));
+        }
+        try {
+            return Optional.of(put(command, operands, route));
+        } catch (UnsupportedSyntaxException e) {
+            return Optional.of(new Skipped(true, Reason.UNKNOWN, String.valueOf(e.getMessage())));
+        }
     }
 
     /** Sorts the words into operands, and options that matter. */
@@ -167,45 +105,23 @@ record Write(boolean isPut, List<Keys> keys, Target target, Outcome outcome) {
         }
     }
 
-    private static Write ofOperands(List<Word> operands, List<String> options, Word input) {
-        // Unknown words before the command's name are probably options.
-        List<Word> named = operands.stream().dropWhile(word -> !word.isKnown()).toList();
-        String name = named.isEmpty() ? "" : named.getFirst().text();
-        List<Keys> keys = named.stream().skip(1).limit(1).map(Keys::of).toList();
-        if (DELETES.contains(name)) {
-            boolean isRange = named.size() > 2 || options.contains("--from-key");
-            List<Keys> deleted = keys.stream()
-                    .map(key -> isRange ? Keys.ALL : new Keys(key.name(), key.isPrefix() || !options.isEmpty()))
-                    .toList();
-            return skipped(false, deleted, Reason.OTHER);
-        } else if (!PUTS.contains(name)) {
-            boolean isOpen = named.size() < operands.size() || (name.equals("txn") && !input.isKnown());
-            return skipped(isOpen, isOpen ? List.of(Keys.ALL) : List.of(), Reason.OTHER);
-        }
-        return new Write(true, keys, Target.NONE, outcome(operands, options, input));
-    }
-
     /** A here-document can supply the value. */
-    private static Outcome outcome(List<Word> operands, List<String> options, Word input) {
-        if (!options.isEmpty()) {
-            return new Skipped(Reason.UNKNOWN, Optional.of(options.getFirst()));
+    private static Write put(PastedCommand command, List<Word> operands, List<Word> route)
+            throws UnsupportedSyntaxException {
+        List<String> values = new ArrayList<>();
+        for (Word operand : operands) {
+            values.add(operand.value());
         }
-        try {
-            List<String> values = new ArrayList<>();
-            for (Word operand : operands) {
-                values.add(operand.value());
-            }
-            if (values.size() == 2 && !input.value().isEmpty()) {
-                values.add(input.value());
-            }
-            if (values.size() != 3 || values.get(1).isEmpty()) {
-                return new Skipped(Reason.ARGUMENTS, Optional.empty());
-            }
-            return values.getFirst().matches("put|set")
-                    ? new Stores(values.get(1), values.get(2), values.getFirst().equals("set"))
-                    : new Skipped(Reason.OTHER, Optional.empty());
-        } catch (UnsupportedSyntaxException e) {
-            return new Skipped(Reason.UNKNOWN, Optional.of(String.valueOf(e.getMessage())));
+        if (values.size() == 2 && !command.input().value().isEmpty()) {
+            values.add(command.input().value());
         }
+        if (values.size() != 3 || values.get(1).isEmpty()) {
+            return new Skipped(true, Reason.ARGUMENTS, "");
+        }
+        Map<ConnectionOption, Word> options = command.connectionOptions();
+        Word address = options.getOrDefault(
+                ConnectionOption.ENDPOINTS, options.getOrDefault(ConnectionOption.DISCOVERY, new Word("")));
+        boolean isV2 = values.getFirst().equals("set");
+        return new Put(values.get(1), values.get(2), isV2, command.hops(), List.copyOf(route), address.text());
     }
 }

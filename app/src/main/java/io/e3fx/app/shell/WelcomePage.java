@@ -224,7 +224,15 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     private void connectTo(String text) {
         if (PastedScript.isCommand(text)) {
             address.clear();
-            connecting.showOptions(text);
+            problem.hide();
+            if (AddressField.hasOnlyPuts(text)) {
+                problem.display(
+                        Banner.Tone.INFO,
+                        context.texts().get("welcome.puts"),
+                        context.texts().get("welcome.puts.where"));
+            } else {
+                connecting.showOptions(text);
+            }
             return;
         }
         try {

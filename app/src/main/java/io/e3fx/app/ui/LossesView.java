@@ -29,7 +29,7 @@ public final class LossesView extends VBox {
         getChildren().clear();
         for (Loss loss : losses.names().keySet()) {
             String text = losses.describe(loss, texts);
-            getChildren().add(loss == Loss.OTHER_LINE ? Nodes.paragraph(text, "remark") : message(text));
+            getChildren().add(message(text));
             List<String> names = losses.fullList(loss, texts);
             if (!names.isEmpty()) {
                 ListView<String> list = new Controls(texts, "import").list("skipped", Labeled::setText);

@@ -60,7 +60,7 @@ class PastedPutsBashTest {
     private final Texts texts = Texts.load();
 
     @Test
-    void offersWhatBashLeavesAndCountsEveryOtherPut() throws Exception {
+    void selectsOnlyWhatBashLeavesAndListsOrCountsEveryPut() throws Exception {
         long first = Long.getLong("e3fx.scripts.seed", 1);
         int count = Integer.getInteger("e3fx.scripts.seeds", 80);
         for (long seed = first; seed < first + count; seed++) {
@@ -69,12 +69,12 @@ class PastedPutsBashTest {
         runAll(count);
 
         SoftAssertions softly = new SoftAssertions();
-        int offeredCount = 0;
+        int selectedCount = 0;
         for (long seed = first; seed < first + count; seed++) {
-            offeredCount += check(seed, softly);
+            selectedCount += check(seed, softly);
         }
         softly.assertAll();
-        assertThat(offeredCount).as("the offered keys").isGreaterThan(count / 2);
+        assertThat(selectedCount).as("the selected keys").isGreaterThan(count / 2);
     }
 
     private void runAll(int count) throws Exception {
@@ -99,7 +99,7 @@ class PastedPutsBashTest {
         }
     }
 
-    /** Returns the number of offered keys. */
+    /** Returns the number of keys that are selected at first. */
     private int check(long seed, SoftAssertions softly) throws Exception {
         String script = RandomScript.of(seed);
         ImportSource.Parsed parsed =
@@ -108,24 +108,32 @@ class PastedPutsBashTest {
         parsed.entries()
                 .forEach(key -> offered.put(key.name().text(), key.value().text()));
         List<Call> calls = calls(seed);
-        Map<String, String> left = parsed.losses().count(Loss.OTHER_ADDRESS) > 0 ? left(calls, false) : new HashMap<>();
-        left.putAll(left(calls, true));
-        offered.forEach((key, value) -> softly.assertThat(value)
+        boolean isPlain = parsed.losses().count(Loss.UNFOLLOWED) == 0;
+        Map<String, String> selected = isPlain ? offered : Map.of();
+        Map<String, String> left = left(calls, parsed.losses().count(Loss.OTHER_ADDRESS) == 0);
+        selected.forEach((key, value) -> softly.assertThat(value)
                 .as("%s with seed %d:%n%s", key, seed, script)
                 .isEqualTo(left.get(key)));
-        List<String> skipped = parsed.losses().names().getOrDefault(Loss.PUT, List.of());
+        List<String> named = new ArrayList<>(parsed.losses().names().getOrDefault(Loss.PUT, List.of()));
+        named.addAll(parsed.losses().names().getOrDefault(Loss.VALUES, List.of()));
         for (Call call : calls) {
             if (call.key().endsWith(UNSEEN)) {
-                softly.assertThat(parsed.losses().names().keySet())
-                        .as("the losses that prevent deletions with seed %d:%n%s", seed, script)
-                        .containsAnyOf(Loss.PUT, Loss.LINE, Loss.OTHER_LINE);
+                softly.assertThat(isPlain)
+                        .as("plain with seed %d:%n%s", seed, script)
+                        .isFalse();
             } else if (call.isPut() && !call.value().equals(offered.get(call.key()))) {
-                softly.assertThat(isListed(call, script, skipped))
-                        .as("%s in %s with seed %d:%n%s", call, skipped, seed, script)
+                softly.assertThat(isNamed(call, script, named) || (!isPlain && isListed(call, offered)))
+                        .as("%s in %s or %s with seed %d:%n%s", call, offered, named, seed, script)
                         .isTrue();
             }
         }
-        return offered.size();
+        return selected.size();
+    }
+
+    /** A put that is not selected is listed as written, although a function or a loop may change its words. */
+    private static boolean isListed(Call call, Map<String, String> offered) {
+        Matcher tag = RandomScript.TAG.matcher(call.value());
+        return tag.find() && offered.values().stream().anyMatch(value -> value.contains(tag.group()));
     }
 
     private List<Call> calls(long seed) throws Exception {
@@ -156,12 +164,14 @@ class PastedPutsBashTest {
     }
 
     /** Whether a skipped put names the line that has the call's tag. Any will do if a function has dropped the tag. */
-    private static boolean isListed(Call call, String script, List<String> skipped) {
+    private static boolean isNamed(Call call, String script, List<String> skipped) {
         Matcher tag = RandomScript.TAG.matcher(call.key() + " " + call.value());
         if (!tag.find()) {
             return !skipped.isEmpty();
         }
-        int line = script.substring(0, script.indexOf(tag.group())).split("\n", -1).length;
+        String before = script.substring(0, script.indexOf(tag.group()));
+        // The put of an alias is counted where it is defined, on the line above its use.
+        int line = before.split("\n", -1).length - (before.endsWith("\np ") ? 1 : 0);
         return skipped.stream()
                 .map(LINES::matcher)
                 .filter(Matcher::lookingAt)

@@ -31,6 +31,21 @@ class PastedPutsTest {
                 .toList();
     }
 
+    private static List<String> losses(ImportSource.Parsed found, Loss loss) {
+        return found.losses().names().getOrDefault(loss, List.of());
+    }
+
+    private static void assertPlain(ImportSource.Parsed found) {
+        assertThat(found.losses().names()).doesNotContainKeys(Loss.UNFOLLOWED, Loss.PUT);
+    }
+
+    private static void assertUnfollowed(ImportSource.Parsed found, int line) {
+        assertThat(losses(found, Loss.UNFOLLOWED))
+                .singleElement()
+                .asString()
+                .containsIgnoringCase("line " + line + " (");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n"})
     void readsASeedScript(String lineEnd) throws Exception {
@@ -40,7 +55,7 @@ class PastedPutsTest {
                 export ETCDCTL_API=3 P=/app
 
                 # docker exec etcd etcdctl del /old
-                $ etcdctl --endpoints localhost:2379 put $P/a \\
+                etcdctl --endpoints localhost:2379 put $P/a \\
                     'two
                 # lines' # comment
                 etcdctl put -w json b "" && etcdctl put c -- -1 >/dev/null
@@ -58,24 +73,16 @@ class PastedPutsTest {
             strings = {
                 "etcdctl txn <<EOF\n\nput k v\n\n\nEOF",
                 "# etcdctl put a v",
-                "$CTL put k v",
                 "etcdctl $FLAGS put k v",
                 "x=$(etcdctl put k v)",
                 "etcdctl put k 'a\n> b'",
                 "etcdctl put k ~/a",
                 "etcdctl put k http://h?a=1&b=2",
                 "etcdctl put k ${HOME:-/a}",
-                "hint: |\n  etcdctl put k v",
-                "hint:\n  etcdctl put k v",
-                "hint: first; etcdctl put k v",
-                "C:\\etcd>etcdctl put k \"\\\\nas\\logs\"",
-                "C:\\etcd>etcdctl put k 'v'",
                 "etcdctl put k v --lease=1",
                 "etcdctl put --lease 1 k v",
                 "etcdctl set k v --ttl 5",
                 "echo v | etcdctl put k",
-                "etcdctl put k v | cat",
-                "etcdctl put k a>b",
                 "etcdctl put k $V",
                 "etcdctl put k \"$(date)\"",
                 "etcdctl put k <file",
@@ -85,11 +92,11 @@ class PastedPutsTest {
                 "etcdctl put k -1",
                 "etcdctl put k $'\\x00'",
                 "etcdctl put k $'\\xff'",
-                "etcdctl get k || etcdctl put k v",
-                "retry etcdctl put k v",
-                "if true; then etcdctl put k v; fi",
                 "etcdctl put z replaced",
-                "set k v"
+                "echo k | xargs -I % etcdctl put % v",
+                "cat <<EOF | sh\netcdctl put k v\nEOF",
+                "cat >later.sh <<EOF\netcdctl put k v\nEOF",
+                "etcdctl put k 'cut"
             })
     void countsASkippedPutByItsLine(String line) throws Exception {
         var found = read("etcdctl put a \\\n 1\n" + line + "\netcdctl put z 2");
@@ -101,21 +108,13 @@ class PastedPutsTest {
                 .containsPattern("^lines? 3 ");
     }
 
-    @Test
-    void onlyCountsLinesThatWriteNothing() throws Exception {
-        var found = read("""
-                set -e
-                echo etcdctl put a 2
-                Here's the rest:
-                run these in bash
-                etcdctl put a 1
-                OK
-                etcdctl get a
-                # use etcdctl put for more
-                """);
+    @ParameterizedTest
+    @ValueSource(strings = {"\"\\\\nas\\logs\"", "'v'"})
+    void skipsWhatCmdAndBashReadDifferently(String value) throws Exception {
+        var found = read("C:\\etcd>etcdctl put a \"1 > 2\" >nul\nOK\nC:\\etcd>etcdctl put k " + value);
 
-        assertThat(keys(found)).containsExactly("a=1");
-        assertThat(found.losses().describe(Texts.load())).containsExactly("6 lines without a put are ignored.");
+        assertThat(keys(found)).containsExactly("a=1 > 2");
+        assertThat(losses(found, Loss.PUT)).singleElement().asString().startsWith("line 3 ");
     }
 
     @ParameterizedTest
@@ -123,239 +122,167 @@ class PastedPutsTest {
             strings = {
                 "etcdctl put k 'a > b' 2>/dev/null",
                 "etcdctl put k 'a > b' &>/dev/null || exit 1",
-                "etcdctl put k 'a > b' && echo done",
-                "etcdctl put k 'a > b' || { echo failed >&2; exit 1; }",
-                "etcdctl put k 'a > b' || die failed",
-                "etcdctl put k 'a > b'\nif [ $? -ne 0 ]; then exit 1; fi",
-                "etcdctl put k 'a > b'\nif [ $? -eq 0 ]; then echo ok; else exit 1; fi",
+                "etcdctl put k 'a > b' && echo \"done at $(date)\"",
+                "etcdctl put k 'a > b' || { echo \"failed; sorry\" >&2; exit 1; }",
+                "etcdctl put k 'a > b' || {\n  echo failed\n  exit 1\n}",
+                "etcdctl put k 'a > b' || true # optional",
                 "command -v etcdctl >/dev/null || { echo missing; exit 1; }\netcdctl put k 'a > b'",
-                "if ! which etcdctl &>/dev/null; then\n  exit 1\nfi\netcdctl put k 'a > b'",
-                "etcdctl --endpoints=localhost:2379 endpoint health || die down\netcdctl put k 'a > b'",
+                "etcdctl --endpoints=localhost:2379 endpoint health || exit\netcdctl put k 'a > b'",
                 "cd \"$(dirname \"$0\")\" || exit 1\netcdctl put k 'a > b'",
-                "    etcdctl put k 'a > b'",
+                "    time sudo etcdctl put k 'a > b'",
                 "V=${V:-\"a > b\"}\netcdctl put ${K:-k} \"$V\"",
-                "K=k\netcdctl put ${K:-other} 'a > b'",
-                "if true; then\n  echo hello\nfi\netcdctl put k 'a > b'",
-                "bash other.sh\nsh -c \"etcdctl put k 'a > b'\" || exit 1",
-                "C:\\etcd>etcdctl put k \"a > b\" >nul"
+                "K=x\nK=k\netcdctl put ${K:-other} 'a > b'",
+                "declare -rx K=k\netcdctl put $K 'a > b'",
+                "sh -c \"etcdctl put k 'a > b'\" || exit 1",
+                "Here's the rest:\nRun these in bash.\netcdctl put k 'a > b'\nOK\netcdctl get k\nsleep 1",
+                "echo etcdctl put a 2\ncat <<EOF\nTo clean up: etcdctl del k\nEOF\netcdctl put k 'a > b'"
             })
-    void takesOrdinaryPuts(String lines) throws Exception {
-        var found = read("set -eu\ndie() { exit 1; }\n" + lines + "\netcdctl put z 2");
+    void takesAPlainText(String lines) throws Exception {
+        var found = read("set -euo pipefail\n" + lines + "\netcdctl put z 2\nexit 0");
 
         assertThat(keys(found)).containsExactly("k=a > b", "z=2");
-        assertThat(found.losses().count(Loss.PUT)).isZero();
+        assertThat(found.losses().names()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "put() { etcdctl put \"/staging$1\" \"$2\"; }\nput k v",
-                "alias put='etcdctl put /staging'\nput k",
-                "function etcdctl {\n  echo \"$@\"\n}\netcdctl put k v",
-                "exit 0\netcdctl put a 2",
-                "[ -f seeded ] && exit\netcdctl put k v",
-                "command -v consul || exit\netcdctl put k v",
-                "if etcdctl endpoint health; then exit; fi\netcdctl put k v",
-                "if ! etcdctl endpoint health || [ -f seeded ]; then exit; fi\netcdctl put k v",
-                "grep -q x seeded\nif [ $? -ne 0 ]; then exit; fi\netcdctl put k v",
-                "set -e\ngrep -q new state\netcdctl put k v",
-                ". ./env.sh\netcdctl put k ${V:-v}"
-            })
-    void skipsPutsThatMayMeanSomethingElse(String lines) throws Exception {
-        var found = read("etcdctl put a 1\n" + lines);
-
-        assertThat(keys(found)).containsExactly("a=1");
-        assertThat(found.losses().count(Loss.PUT)).isPositive();
-    }
-
-    @Test
-    void takesBackAPutThatASkippedLineMayChange() throws Exception {
-        var found = read("""
-                ROOT=/n
-                etcdctl put /a 1; etcdctl put /b 1; etcdctl put /n/1 1
-                for i in 1 2; do etcdctl put $ROOT/$i 2; done
-                etcdctl del /b
-                """);
-
-        assertThat(keys(found)).containsExactly("/a=1");
-        assertThat(found.losses().names().get(Loss.PUT))
-                .hasSize(3)
-                .startsWith("line 2 (line 3, which is skipped, may change /n/1)");
-    }
-
-    @Test
-    void skipsOtherAddressesIfTheScriptTellsThemApart() throws Exception {
-        String other = "\netcdctl --endpoints prod:2379 put a 2\netcdctl --endpoints prod:2379 put b 2";
-
-        assertThat(keys(read(other))).containsExactly("a=2", "b=2");
-        assertThat(keys(read("etcdctl put a 1" + other))).containsExactly("a=1", "b=2");
-        assertThat(keys(read("etcdctl --endpoints 127.0.0.1:2379 put a 1" + other)))
-                .containsExactly("a=1");
-        assertThat(keys(read("ssh n1 etcdctl put c 1" + other))).isEmpty();
-        assertThat(keys(read("etcdctl --endpoints http://prod:2379 put c 1" + other)))
-                .containsExactlyInAnyOrder("a=2", "b=2", "c=1");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "if false; then\n%s\nfi",
+                "if [ -z \"$X\" ]; then exit 1; fi\n%s",
+                "if [ -z \"$X\" ]; then\n  exit 1\nfi\nK=${K:-k}\netcdctl put $K v",
+                ": ${X:?is required}\n%s",
+                "if true; then %s; fi",
                 "for i in 1; do\n%s\ndone",
                 "f() {\n%s\n}",
+                "function etcdctl {\n  echo \"$@\"\n}\n%s",
+                "alias etcdctl=echo\n%s",
                 "(\n%s\n)",
                 "case x in\ny)\n%s\n;;\nesac",
-                "false &&\n\n%s"
+                "false &&\n\n%s",
+                "exit 0\n%s",
+                "cd ../prod\n%s",
+                "./seed-more.sh\n%s",
+                "bash other.sh\n%s",
+                "X=$(./seed-more.sh)\n%s",
+                "source lib.sh\n%s",
+                "etcdctl del a\n%s",
+                "etcdctl get k || %s",
+                "%s || ./recover.sh",
+                "%s || echo failed && ./recover.sh",
+                "%s | cat",
+                "%s &",
+                "%s>b",
+                "retry %s",
+                "$CTL put k v",
+                "here's the rest\n%s",
+                "hint: |\n  %s",
+                "readonly R=1; R=2\n%s"
             })
-    void skipsWhatMayNotRun(String block) throws Exception {
-        String script = "V=1\n" + block.formatted("V=2 && etcdctl put k v") + "\netcdctl put v $V\netcdctl put z 2";
+    void listsThePutsOfAnyOtherTextAndNamesItsFirstOtherLine(String lines) throws Exception {
+        var found = read("etcdctl put a 1\n" + lines.formatted("etcdctl put k v") + "\netcdctl put z 2");
 
-        assertThat(keys(read(script))).containsExactly("z=2");
+        assertThat(keys(found)).containsExactly("a=1", "k=v", "z=2");
+        assertThat(losses(found, Loss.PUT)).isEmpty();
+        assertUnfollowed(found, 2);
+        assertThat(mayDelete(found)).isFalse();
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "export $(grep -v '^#' .env | xargs)",
-                "export P=/app $(cat .env)",
-                "while IFS== read -r k v; do export \"$k=$v\"; done <.env",
-                "declare \"$line\"",
-                "typeset -x `cat .env`",
-                "readonly $(cat .env)",
-                "P=/old\nunset $(cut -d= -f1 .env)"
-            })
-    void forgetsVariablesAfterADeclarationOfUnknownNames(String line) throws Exception {
-        var found = read(line + "\netcdctl put \"${P:-/app}/db\" 1\nexport A=$(date) B=2\netcdctl put z $B");
-
-        assertThat(keys(found)).containsExactly("z=2");
-        assertThat(found.losses().count(Loss.PUT)).isOne();
+    @Test
+    void onlyAPlainTextOffersDeletes() throws Exception {
+        assertThat(mayDelete(read("set -e\netcdctl put a 1"))).isTrue();
+        assertThat(mayDelete(read("ssh n1 bash seed.sh\netcdctl put a 1"))).isFalse();
+        assertThat(mayDelete(read("sh -c 'etcdctl put b 2\n./seed-more.sh'"))).isFalse();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"etcdctl txn --interactive", "txn -i", "ssh n1 'etcdctl txn -i'"})
-    void skipsTheTypedBranchesOfATransaction(String txn) throws Exception {
-        var found = read("put a 1\nput user1 bad\n" + txn + """
-
-                compares:
-                value("user1") = "bad"
-
-                success requests (get, put, delete):
-                get user1
-                put user2 bad
-
-                failure requests (get, put, delete):
-                put user1 good
-
-                SUCCESS
-                etcdctl put y 2
-                put z 3
-                """);
-
-        assertThat(keys(found)).containsExactly("a=1", "y=2", "z=3");
-        assertThat(found.losses().count(Loss.PUT)).isEqualTo(3);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"%s", "if true; then\n%s\nfi"})
-    void ignoresAPrintedHint(String block) throws Exception {
-        String hint = "cat <<EOF\nTo clean up: etcdctl del --prefix /app\nUsage: etcdctl put <key> <value>\nEOF";
-        var found = read("etcdctl put /app/a 1\n" + block.formatted(hint));
-
-        assertThat(keys(found)).containsExactly("/app/a=1");
-        assertThat(found.losses().names()).containsOnlyKeys(Loss.OTHER_LINE);
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "cat <<EOF | sh\netcdctl del a\nEOF",
-                "cat <<EOF >later.sh\netcdctl del a\nEOF",
-                "cat <<EOF\n$(etcdctl del a)\nEOF",
-                "for i in 1; do cat <<EOF\netcdctl del a\nEOF\ndone | sh"
-            })
-    void takesBackAPutThatPrintedTextMayChange(String lines) throws Exception {
-        assertThat(keys(read("etcdctl put a 1\n" + lines))).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "if [ -n \"$V\" ]; then echo \"$1\"; fi",
-                "echo \"$1\"; return 0",
-                "[ -n \"$V\" ] && echo \"$1\"; return 0",
-                "[ -n \"$V\" ] || return 0; echo \"$1\"",
-                "[ -n \"$V\" ] && echo \"$1\" || true"
-            })
-    void takesPutsAfterAHelperThatSucceeds(String body) throws Exception {
-        assertThat(keys(read("set -e\nlog() { " + body + "; }\nlog hello\netcdctl put a 1")))
-                .containsExactly("a=1");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "[ -n \"$V\" ] && echo \"$1\"",
-                "[ -n \"$V\" ]; return 0",
-                "[ -n \"$V\" ] || return; echo",
-                "if [ -z \"$V\" ]; then return 1; fi; return 0",
-                "( [ -n \"$V\" ] && echo ); return 0"
-            })
-    void skipsPutsAfterAHelperThatMayFail(String body) throws Exception {
-        assertThat(keys(read("log() { " + body + "; }\nset -e\nlog hello\netcdctl put a 1")))
-                .isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "\n./seed-more.sh",
-                "\nsource lib.sh\nseed_more",
-                " && ./seed-more.sh",
-                "\nsh -c 'etcdctl put b 2\n./seed-more.sh'"
-            })
-    void keepsKeysThatAnotherProgramMayWriteFromDeletion(String rest) throws Exception {
-        assertThat(mayWriteOtherKeys("etcdctl put a 1")).isFalse();
-        assertThat(mayWriteOtherKeys("etcdctl put a 1" + rest)).isTrue();
-    }
-
-    private static boolean mayWriteOtherKeys(String script) throws InvalidFileException {
-        var found = read(script);
+    private static boolean mayDelete(ImportSource.Parsed found) throws InvalidFileException {
         var contents = new FileContents(found.entries(), FileContents.Naming.WHOLE, found.losses(), List.of());
-        return new KeyNaming(false, '/')
+        return !new KeyNaming(false, '/')
                 .wanted(contents, SourceDirectory.NONE, Bytes.EMPTY, TreePath.ROOT, Instant.EPOCH)
                 .mayOmit()
                 .test(TreePath.of(Bytes.of("other"), '/'));
     }
 
+    @Test
+    void showsBothValuesOfAKeyWithTheirLines() throws Exception {
+        var found = read("""
+                if [ "$ENV" = prod ]; then
+                  etcdctl put db db1; etcdctl put same 1
+                else
+                  etcdctl put db db2; etcdctl put same 1
+                fi
+                """);
+
+        assertThat(losses(found, Loss.VALUES)).containsExactly("line 2 (db = db1)", "line 4 (db = db2)");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {". ./etcd-lib.sh", "source lib.sh", "eval \"$(cat lib.sh)\""})
-    void skipsABarePutThatAnotherFileDefines(String line) throws Exception {
-        var found = read("etcdctl put /staging/db/host 1\n" + line + "\nput /db/host x\netcdctl put z 2");
+    @ValueSource(
+            strings = {
+                "if true; then P=/b; fi",
+                "for P in /b; do :; done",
+                "read -r P",
+                "declare -u P=b",
+                "unset P",
+                ". ./env.sh",
+                "export $(grep -v '^#' .env | xargs)"
+            })
+    void countsAPutWhoseVariableMayHaveChanged(String line) throws Exception {
+        var found = read("P=/a\n" + line + "\netcdctl put ${P:-/c}/db 1\nB=2\netcdctl put z $B");
 
         assertThat(keys(found)).containsExactly("z=2");
-        assertThat(found.losses().names().get(Loss.PUT))
-                .hasSize(2)
-                .endsWith("line 3 (calls a function or alias of the script: put /db/host x)");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"-r", "-x", "-g", "-rx", "-g -r"})
-    void takesADeclaredVariable(String options) throws Exception {
-        assertThat(keys(read("etcdctl put a 1\ndeclare " + options + " P=/app\netcdctl put $P/b 2")))
-                .containsExactly("a=1", "/app/b=2");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"declare -u P=a", "declare -ri P=1+1", "declare -r P=a\nP=b", "readonly P=a\nexport P=b"})
-    void skipsAVariableThatDoesNotGetTheValueAsWritten(String lines) throws Exception {
-        assertThat(keys(read(lines + "\netcdctl put k $P"))).isEmpty();
+        assertThat(found.losses().count(Loss.PUT)).isOne();
     }
 
     @Test
-    void skipsEverythingAfterAnUnclosedQuote() throws Exception {
-        var found = read("etcdctl put a 1\netcdctl put b 'cut\netcdctl put c 3\n");
+    void readsAQuotedYamlValueAsAValue() throws Exception {
+        var found = read("etcdctl put a 'text: |\n  Closed\n'\netcdctl put b 1\n");
 
-        assertThat(keys(found)).containsExactly("a=1");
-        assertThat(found.losses().names().get(Loss.PUT)).hasSize(2).allMatch(put -> put.startsWith("lines 2 to 3 ("));
+        assertThat(keys(found)).containsExactly("a=text: |\n  Closed\n", "b=1");
+        assertPlain(found);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"$ ", "root@n1:~# ", "PS C:\\> "})
+    void readsOnlyThePromptedLinesOfATranscript(String prompt) throws Exception {
+        String get = "$ etcdctl get motd\nmotd\nwe're open\n";
+        String text = "it's output\n" + get + "$ etcdctl put a 1\nOK\n" + get + "$ etcdctl put b 2\nOK\n";
+        var found = read(text.replace("$ ", prompt));
+        var withOutput = read((text + "etcdctl put a 3").replace("$ ", prompt));
+
+        assertThat(keys(found)).containsExactly("a=1", "b=2");
+        assertPlain(found);
+        assertThat(keys(withOutput)).containsExactly("a=1", "b=2");
+        assertThat(losses(withOutput, Loss.PUT)).singleElement().asString().startsWith("line 12 (has no prompt");
+        assertUnfollowed(withOutput, 12);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "kubectl -n %s exec etcd-0 -- etcdctl",
+                "kubectl --context=%s exec etcd-0 -- etcdctl",
+                "KUBECONFIG=%s kubectl exec etcd-0 -- etcdctl",
+                "export DOCKER_HOST=%s; docker exec etcd etcdctl",
+                "docker compose -f %s.yaml exec etcd etcdctl",
+                "ssh -J %s n1 etcdctl",
+                "ssh n1 docker --context %s exec etcd etcdctl",
+                "root@%s:~# etcdctl",
+                "me@pc:~/%s$ docker compose exec etcd etcdctl",
+                "etcdctl --endpoints %s:2379"
+            })
+    void comparesWholeTargets(String etcdctl) throws Exception {
+        String first = etcdctl.formatted("staging") + " put a 1\n";
+        var two = read(first + etcdctl.formatted("prod") + " put a 2");
+
+        assertPlain(read(first + etcdctl.formatted("staging") + " put b 2"));
+        assertUnfollowed(two, 2);
+        assertThat(losses(two, Loss.VALUES)).containsExactly("line 1 (a = 1)", "line 2 (a = 2)");
+    }
+
+    @Test
+    void followsALogin() throws Exception {
+        assertPlain(read("ssh n1\nsudo -i\netcdctl put a 1\netcdctl put b 1\nexit"));
+        assertUnfollowed(read("etcdctl put a 1\ndocker exec -it etcd sh\netcdctl put b 1"), 3);
+        assertUnfollowed(read("etcdctl put a 1\nssh n1 docker exec -it etcd sh\netcdctl put b 1"), 3);
     }
 
     @Test
@@ -383,6 +310,9 @@ class PastedPutsTest {
     void readsUpToItsLimits() throws Exception {
         assertThat(keys(read("A=1\n".repeat(2000) + "#\n".repeat(PastedPuts.MAX_LINES - 2001) + "put k $A")))
                 .containsExactly("k=1");
+        assertThat(read("etcdctl put k (\n".repeat(50_000)).losses().count(Loss.PUT))
+                .isEqualTo(50_000);
+        assertPlain(read("etcdctl put k v || echo " + "x ".repeat(100_000)));
         assertThatThrownBy(() -> read("\n".repeat(PastedPuts.MAX_LINES + 1))).hasMessage("LONG_SCRIPT");
         assertThatThrownBy(() -> read("put k a\0b")).hasMessage("NOT_TEXT");
     }

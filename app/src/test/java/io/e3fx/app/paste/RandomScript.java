@@ -1,9 +1,11 @@
 package io.e3fx.app.paste;
 
 import java.util.Random;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Builds a script that bash 3.2 can run. Each value has a tag such as {@code t7t}, which occurs once in the text. */
 final class RandomScript {
@@ -12,6 +14,8 @@ final class RandomScript {
     static final Pattern TAG = Pattern.compile("t\\d+t");
 
     private static final Pattern SLOT = Pattern.compile("@[A-Z]+@");
+
+    private static final Pattern UNREADABLE = Pattern.compile("\\$[ABN(]|\n>|,|~|extra|\\\\b");
 
     private static final String[] KEYS = {
         "/a",
@@ -66,6 +70,7 @@ final class RandomScript {
         "@PUT@ >/dev/null 2>&1",
         "@PUT@ || exit 1",
         "@PUT@ && echo done",
+        "@PUT@ || true",
         "@PUT@ && @PUT@",
         "@PUT@; @PUT@",
         "@PUT@ # note",
@@ -111,6 +116,11 @@ final class RandomScript {
         "@TEST@ && exit 0",
         "@TEST@ || exit 1",
         "exit",
+        "@PUT@ || echo failed && @PUT@",
+        "@PUT@ || exit 1; @PUT@",
+        "@PUT@ && exit",
+        ": ${C:?}",
+        "printf -v A /e",
         "@TEST@",
         "export REJECTED=0; set -e",
         "export REJECTED=0; set -eo pipefail",
@@ -199,12 +209,14 @@ final class RandomScript {
     private static final String[] DIRECTORIES = {"/d", "/e", "/a"};
 
     private final Random random;
+    private final boolean hasFewTraps;
     private int tagCount;
     private int depth;
 
     private RandomScript(long seed) {
         // Neighbouring seeds give similar first numbers.
         random = new Random(new Random(seed).nextLong());
+        hasFewTraps = seed % 2 == 0;
     }
 
     static String of(long seed) {
@@ -215,7 +227,7 @@ final class RandomScript {
     private String lines(int count) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < count; i++) {
-            String template = pick(depth < 2 && random.nextInt(3) == 0 ? TRAPS : PUTS);
+            String template = pick(depth < 2 && random.nextInt(hasFewTraps ? 8 : 3) == 0 ? TRAPS : PUTS);
             // A function that defines and calls itself would never return.
             boolean isRecursive = depth > 0 && (template.startsWith("f()") || template.startsWith("function"));
             text.append(i == 0 ? "" : "\n").append(fill(isRecursive ? "@PUT@" : template));
@@ -228,8 +240,9 @@ final class RandomScript {
                 .replaceAll(slot -> Matcher.quoteReplacement(
                         switch (slot.group()) {
                             case "@PUT@" -> fill("etcdctl put @KEY@ @VALUE@");
-                            case "@KEY@" -> pick(KEYS);
-                            case "@VALUE@" -> fill(pick(VALUES));
+                            case "@KEY@" -> pick(KEYS, key -> !key.contains("$") || key.contains("-"));
+                            case "@VALUE@" ->
+                                fill(pick(VALUES, UNREADABLE.asPredicate().negate()));
                             case "@TAG@" -> "t" + ++tagCount + "t";
                             case "@DIR@" -> pick(DIRECTORIES);
                             case "@TEST@" -> pick(TESTS);
@@ -244,6 +257,12 @@ final class RandomScript {
         String text = body.get();
         depth--;
         return text;
+    }
+
+    /** One unreadable put makes a text not plain, so half of the scripts mostly have the usual choices. */
+    private String pick(String[] choices, Predicate<String> isUsual) {
+        boolean mustBeUsual = hasFewTraps && random.nextInt(8) > 0;
+        return pick(mustBeUsual ? Stream.of(choices).filter(isUsual).toArray(String[]::new) : choices);
     }
 
     private String pick(String[] choices) {

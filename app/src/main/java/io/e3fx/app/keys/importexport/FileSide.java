@@ -33,7 +33,9 @@ import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
@@ -233,7 +235,11 @@ final class FileSide implements ComparisonSide {
 
     @Override
     public boolean mayFindDeletes(Preview preview) {
-        return true;
+        return !isUnfollowedScript(preview.differences());
+    }
+
+    private static boolean isUnfollowedScript(Differences differences) {
+        return differences.losses().count(Loss.UNFOLLOWED) > 0;
     }
 
     @Override
@@ -256,8 +262,11 @@ final class FileSide implements ComparisonSide {
             ImportSource keys = text.isPresent() ? reader.read(text.get()) : reader.read(file.orElseThrow());
             try {
                 ReadOptions reading = withHints(input.parse(), file, selected);
-                return new Preview(
-                        planner.withProgress(progress).compareFile(keys, reading, naming, directory, kind, scope), "");
+                Differences differences =
+                        planner.withProgress(progress).compareFile(keys, reading, naming, directory, kind, scope);
+                BitSet doubtful = new BitSet();
+                doubtful.set(0, differences.plan().puts().size(), isUnfollowedScript(differences));
+                return new Preview(differences, "", Map.of(), doubtful);
             } catch (InvalidFileException e) {
                 // Here, the user can select a format instead of renaming the file.
                 throw e.fault() == InvalidFileException.Fault.UNKNOWN || e.fault() == InvalidFileException.Fault.SCRIPT

@@ -87,7 +87,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
                 skipped.add(top);
             }
         }
-        if (losses.count(Loss.PUT) > 0 || losses.count(Loss.LINE) > 0 || losses.count(Loss.OTHER_LINE) > 0) {
+        if (losses.count(Loss.PUT) > 0 || losses.count(Loss.LINE) > 0 || losses.count(Loss.UNFOLLOWED) > 0) {
             // A skipped command may write any key, and so may another program that the script runs.
             return _ -> true;
         }

@@ -4,6 +4,10 @@ package io.e3fx.keyspace.formats;
 public enum Loss {
     /** A put of a script is not taken. The name of this loss has its line number and the reason. It is reported first. */
     PUT,
+    /** A script is not plain, so its puts may not run. The only name of this loss says which line makes it so. */
+    UNFOLLOWED,
+    /** A script that is not plain has several values for a key. Each name of this loss has one, with its line. */
+    VALUES,
     /** The key is transferred without its TTL. */
     TTL,
     /** The key is omitted because the format cannot represent its bytes or its nesting depth. */
@@ -86,8 +90,6 @@ public enum Loss {
     OTHER_ADDRESS,
     /** A command is for the other API. The only name of this loss is that API. */
     OTHER_API,
-    /** A line of a script is ignored, because it shows no write. The name of this loss is its number. */
-    OTHER_LINE,
     /** The file has no keys. */
     NO_KEYS,
     /** Metadata of Git, the Finder or a Kubernetes volume is skipped. */

@@ -35,6 +35,7 @@ public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
             Loss.ABOVE_HEADER,
             Loss.FIELD,
             Loss.PUT,
+            Loss.VALUES,
             Loss.LINE,
             Loss.METADATA);
 

@@ -10,7 +10,7 @@ public final class PastedText {
     private static final Pattern JSON_OR_CSV = Pattern.compile("\uFEFF?\\s*+(\\{\\s*+[\"}/]|\\[\\s*+[{\\]]|key,)");
 
     /** As in {@code ETCDCTL_API=3 etcdctl put a 1}, which is a command and not a setting. */
-    private static final String NO_COMMAND = "(?!(?:export )?[A-Z_]++=[^\\s'\"]*+(?=[^\\n]*[ /]etcdctl ))";
+    private static final String NO_COMMAND = "(?!(?:export )?[A-Z_]++=[^\\n]*[ /]etcdctl )";
 
     /** A value with escapes, exactly as {@link java.util.Properties} writes it. */
     private static final String ESCAPED =
@@ -18,8 +18,10 @@ public final class PastedText {
 
     private static final String QUOTED = "(?:'[^']*+'|\"(?:[^\"\\\\]|\\\\(?s:.))*+\")[ \\t\\r]*+(?:#[^\\n]*+)?";
 
+    private static final String NAME = "(?:export +)?[A-Za-z_]\\w*+=";
+
     private static final Pattern VARIABLE =
-            entry(NO_COMMAND + "(?:export +)?[A-Za-z_]\\w*+=(?:" + QUOTED + "|(?!['\"]|" + ESCAPED + ")[^\\n]*+)");
+            entry(NAME + QUOTED + "|" + NO_COMMAND + NAME + "(?!['\"]|" + ESCAPED + ")[^\\n]*+");
 
     private static final Pattern PROPERTY =
             entry("![^\\n]*+|" + NO_COMMAND + "(?:[^\\s\\\\=:]|\\\\.)++[ \\t]*+=(?:[^\\n\\\\]|\\\\\\r?(?s:.))*+");

@@ -57,6 +57,20 @@ class PastedTextTest {
     }
 
     @Test
+    void tellsAQuotedCommandFromOneThatRuns() {
+        assertThat(PastedText.isData("SEED='sudo etcdctl put a 1'")).isTrue();
+        assertThat(PastedText.isData("ETCDCTL_API='3' etcdctl put a 1")).isFalse();
+    }
+
+    @Test
+    void readsVeryLongLinesAndTexts() {
+        assertThat(PastedText.isData("x ".repeat(500_000))).isFalse();
+        assertThat(PastedText.isData("a:\n" + "  b: 1\n\n".repeat(100_000))).isTrue();
+        assertThat(PastedText.isData("# x\n".repeat(100_000) + "a.b=1\n".repeat(100_000)))
+                .isTrue();
+    }
+
+    @Test
     void readsHandWrittenProperties() throws Exception {
         assertThat(paste("! db\nlog.level = info # all\ndb/hosts=a,\\\n  b\n"))
                 .containsExactly(new FileEntry("log.level", "info # all"), new FileEntry("db/hosts", "a,b"));

@@ -188,9 +188,9 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
-        driver.expect("the size", () -> driver.showsPartly("96 KiB"));
+        driver.expect("the size", () -> driver.showsPartly("97 KiB"));
         driver.click("#dialog-action");
-        driver.expect("the refusal", () -> driver.showsPartly("its quota is 97 KiB"));
+        driver.expect("the refusal", () -> driver.showsPartly("its quota is 98 KiB"));
         assertThat(get("large")).isEmpty();
 
         driver.click("#dialog-action");

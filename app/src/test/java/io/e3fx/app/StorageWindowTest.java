@@ -33,8 +33,8 @@ class StorageWindowTest extends KitWindow {
         driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT5);
         driver.expect("no scan yet", () -> driver.shows("Storage usage"));
         driver.click("#storage-scan");
-        driver.expect("the result", () -> driver.showsPartly("Keys and values total 63 KiB"));
-        assertThat(driver.showsPartly("of the 976 KiB quota")).isTrue();
+        driver.expect("the result", () -> driver.showsPartly("Keys and values total 64 KiB"));
+        assertThat(driver.showsPartly("of the 977 KiB quota")).isTrue();
         assertThat(driver.showsPartly("History and overhead (estimate)")).isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 
@@ -116,7 +116,7 @@ class StorageWindowTest extends KitWindow {
 
         driver.click("#page-storage");
 
-        driver.expect("the history", () -> driver.shows("History: 19 KiB"));
+        driver.expect("the history", () -> driver.shows("History: 20 KiB"));
         assertThat(driver.showsPartly("does not store its quota")).isTrue();
         assertThat(driver.isUsable("#storage-scan")).isFalse();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();

@@ -51,7 +51,7 @@ class QuotaIT {
         }
 
         assertThat(written).isEqualTo(25);
-        assertThat(run(4, "status")).contains("degraded", "23 MiB of 24 MiB", "alarm NOSPACE", "--memory");
+        assertThat(run(4, "status")).contains("degraded", "24 MiB of 24 MiB", "alarm NOSPACE", "--memory");
         assertThat(run(4, "status", "--json")).contains("\"alarms\":[\"NOSPACE\"]");
         assertThat(run(0, "ps")).contains("alarm NOSPACE", "alarm disarm");
         assertThat(run(1, "doctor")).contains("alarm NOSPACE", "alarm disarm");

@@ -108,7 +108,7 @@ class SavedFileTest {
                 seed.toString());
 
         runResult.assertStatus(1);
-        assertThat(runResult.err()).contains("the seed needs 19 KiB");
+        assertThat(runResult.err()).contains("the seed needs 20 KiB");
         assertThat(data).exists();
     }
 

@@ -16,10 +16,13 @@ final class SizesTest {
         "233472, 228 KiB, 234 kB",
         "278528, 272 KiB, 278 kB",
         "9961472, 9.5 MiB, 10 MB",
-        "2097151, 1.9 MiB, 2.1 MB",
-        "25165823, 23 MiB, 25 MB",
+        "1048575, 1.0 MiB, 1.0 MB",
+        "1447035, 1.4 MiB, 1.4 MB",
+        "10445000, 10 MiB, 10 MB",
+        "2097151, 2.0 MiB, 2.1 MB",
+        "25165823, 24 MiB, 25 MB",
         "2147483648, 2.0 GiB, 2.1 GB",
-        "9223372036854775807, 8388607 TiB, 9223372 TB",
+        "9223372036854775807, 8388608 TiB, 9223372 TB",
     })
     void formatsSizesInBinaryAndDecimalUnits(long bytes, String binary, String decimal) {
         assertThat(Sizes.text(bytes)).isEqualTo(binary);

@@ -498,7 +498,7 @@ public final class EditorViewModel {
     }
 
     private void accept(Event event) {
-        KeyNode node = event.node();
+        KeyNode node = event.storedNode();
         for (TreePath key : List.copyOf(keys.keySet())) {
             if (!concerns(event, key)) {
                 continue;

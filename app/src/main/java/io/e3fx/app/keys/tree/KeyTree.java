@@ -56,7 +56,7 @@ public final class KeyTree {
     /** The parts of an event that the tree uses. */
     record Change(TreeEntry entry, boolean isRemoval, long revision) {
         static Change of(Event event) {
-            return new Change(TreeEntry.of(event.node()), event.isDelete(), event.revision());
+            return new Change(TreeEntry.of(event.storedNode()), event.isDelete(), event.revision());
         }
 
         TreePath key() {

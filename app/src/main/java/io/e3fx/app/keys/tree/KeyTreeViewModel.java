@@ -470,13 +470,13 @@ public final class KeyTreeViewModel {
      * be called before the watch has delivered the events of earlier changes.
      */
     public void acceptSilent(Event event) {
-        TreeEntry entry = TreeEntry.of(event.node());
+        TreeEntry entry = TreeEntry.of(event.storedNode());
         previews.noteTtl(event.node());
         counts.accept(event);
         if (event.isDelete()) {
             tree.set(tree.get().missing(entry.key(), entry.modRevision()));
         } else {
-            tree.set(tree.get().reread(entry, entry.modRevision()));
+            tree.set(tree.get().reread(entry, event.revision()));
             if (tree.get().isHidden(entry.key())) {
                 loader.rereads().track(entry.key());
             }

@@ -21,6 +21,7 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
@@ -62,6 +63,13 @@ class EditStateTest {
     @Test
     void loadsAndShowsSelectedKey() {
         assertThat(viewing).isEqualTo(new EditState.Viewing(BASE));
+    }
+
+    @Test
+    void showsNewTtlOfV2DirectoryWhoseIndexIsUnchanged() {
+        KeyNode expiring = new DirectoryNode(TreePath.of("/k"), Optional.of(Instant.MAX), Optional.empty(), 5, 5);
+        assertThat(new EditState.Viewing(directory("/k", 5)).next(new Input.ServerChanged(expiring)))
+                .isEqualTo(new EditState.Viewing(expiring));
     }
 
     @Test

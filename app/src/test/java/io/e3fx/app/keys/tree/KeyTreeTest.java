@@ -6,6 +6,7 @@ import static io.e3fx.app.keys.tree.KeyNodes.removal;
 import static io.e3fx.app.keys.tree.KeyNodes.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
@@ -31,6 +32,20 @@ class KeyTreeTest {
         assertThat(names(step.tree(), "/d")).containsExactly("e", "new", "x");
         assertThat(step.directories()).isEqualTo(Set.of(TreePath.of("/d")));
         assertThat(step.keys()).isEqualTo(Set.of(TreePath.of("/d/new")));
+    }
+
+    @Test
+    void v2DirectoryKeepsItsModifiedIndexWhenItsTtlChanges() {
+        TreePath path = TreePath.of("/d/e");
+        Optional<Instant> end = Optional.of(Instant.EPOCH.plusSeconds(60));
+        Event update = Event.put(
+                new DirectoryNode(path, end, Optional.empty(), 11, 6),
+                Optional.of(new DirectoryNode(path, Optional.empty(), Optional.empty(), 6, 6)));
+
+        assertThat(loaded.apply(update).tree().entry(path))
+                .get()
+                .returns(6L, TreeEntry::modRevision)
+                .returns(end, TreeEntry::expiration);
     }
 
     @Test

@@ -64,6 +64,20 @@ public record Event(EventType type, String label, KeyNode node, Optional<KeyNode
         return label.equals("expire");
     }
 
+    /**
+     * Returns the node as a read would return it. An update of a v2 directory reports a new modified index, but the stored
+     * directory keeps its old one (recorded case update-dir).
+     */
+    public KeyNode storedNode() {
+        if (!isDelete()
+                && node instanceof DirectoryNode after
+                && prevNode.orElse(null) instanceof DirectoryNode before) {
+            return new DirectoryNode(
+                    after.path(), after.expiration(), after.ttl(), before.modRevision(), after.createRevision());
+        }
+        return node;
+    }
+
     public Event withNodes(KeyNode after, Optional<KeyNode> before) {
         return new Event(type, label, after, before, revision);
     }

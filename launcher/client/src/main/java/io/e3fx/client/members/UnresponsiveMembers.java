@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,9 @@ final class UnresponsiveMembers {
     private final PeerConnections peers;
     private final InstantSource clock;
     private final Map<String, Instant> downSince = new HashMap<>();
+
+    /** The members that were seen running. Only for them is it known since when they are down. */
+    private final Set<String> seenRunning = new HashSet<>();
 
     UnresponsiveMembers(PeerConnections.Metrics metrics, InstantSource clock) {
         this.peers = new PeerConnections(metrics, clock);
@@ -76,6 +80,10 @@ final class UnresponsiveMembers {
                         .filter(member -> member.observedState() == ObservedState.DOWN)
                         .map(ObservedMember::id)
                         .toList());
+        responding.members().forEach(member -> seenRunning.add(member.id()));
+        views.stream()
+                .filter(member -> member.route().report().isRunning())
+                .forEach(member -> seenRunning.add(member.id()));
         return views;
     }
 
@@ -131,7 +139,7 @@ final class UnresponsiveMembers {
                 none,
                 none,
                 Optional.empty(),
-                observedState == ObservedState.DOWN
+                observedState == ObservedState.DOWN && seenRunning.contains(member.id())
                         ? Optional.of(downSince.computeIfAbsent(member.id(), _ -> clock.instant()))
                         : Optional.empty(),
                 member.isLearner(),

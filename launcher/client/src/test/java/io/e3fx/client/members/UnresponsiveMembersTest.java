@@ -52,6 +52,14 @@ class UnresponsiveMembersTest {
     }
 
     @Test
+    void doesNotTimeAnOutageThatBeganBeforeTheFirstPoll() throws Exception {
+        metrics = DISCONNECTED;
+        ObservedMember down = poll(LEADER, "a");
+        assertThat(down.observedState()).isEqualTo(DOWN);
+        assertThat(down.downSince()).isEmpty();
+    }
+
+    @Test
     void trustsMetricsOfAnotherMemberOnlyIfThatOneHasLeader() throws Exception {
         metrics = DISCONNECTED + "etcd_server_id{server_id=\"a\"} 1\netcd_server_has_leader 0\n";
         assertThat(poll(LEADER, "a").observedState()).isEqualTo(UNREACHABLE);

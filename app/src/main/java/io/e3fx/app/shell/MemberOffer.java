@@ -59,7 +59,7 @@ record MemberOffer(
     private void show(Connection connection, List<Endpoint> others) {
         ObservableValue<Boolean> isOutdated = saved.map(all -> !all.contains(connection.withoutPasswords()));
         if (!others.isEmpty() && !isOutdated.getValue()) {
-            host.toastWithAction(
+            host.advise(
                     context.texts().get("connection.oneMember", connection.name()),
                     context.texts().get("connection.addMembers", others.size()),
                     () -> edit.accept(connection.with(connection.form().withMoreAddresses(others))),

@@ -83,7 +83,14 @@ final class Toasts extends VBox {
     }
 
     void showSuccess(Message message, String action, Runnable run, ObservableValue<Boolean> isDone) {
-        Notification toast = show(message, Icon.CHECK, Styles.SUCCESS, DURATION_WITH_ACTION);
+        offer(show(message, Icon.CHECK, Styles.SUCCESS, DURATION_WITH_ACTION), action, run, isDone);
+    }
+
+    void advise(Message message, String action, Runnable run, ObservableValue<Boolean> isDone) {
+        offer(show(message, Icon.WARNING, Styles.WARNING, DURATION_WITH_ACTION), action, run, isDone);
+    }
+
+    private void offer(Notification toast, String action, Runnable run, ObservableValue<Boolean> isDone) {
         addAction(toast, action, run);
         Subscription closing = isDone.subscribe((_, done) -> {
             if (done) {

@@ -233,6 +233,9 @@ class WorkspaceTest {
         public void toastWithAction(String message, String action, Runnable run, ObservableValue<Boolean> isDone) {}
 
         @Override
+        public void advise(String message, String action, Runnable run, ObservableValue<Boolean> isDone) {}
+
+        @Override
         public void warn(String message) {}
 
         @Override

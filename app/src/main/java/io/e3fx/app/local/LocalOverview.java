@@ -6,6 +6,7 @@ import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
@@ -14,6 +15,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.SharedAccess;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import java.io.IOException;
@@ -27,7 +29,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
-/** The lines that a local cluster adds to the overview: the button that heals several members, and where it is shared. */
+/** The lines that a local cluster adds to the overview: the button that heals several members, the removed members, and where it is shared. */
 public final class LocalOverview extends VBox {
 
     /** The computer may join another network. */
@@ -67,7 +69,15 @@ public final class LocalOverview extends VBox {
             requestFocus();
             commands.run(AppCommand.HEAL_ALL);
         }));
-        getChildren().addAll(healing, sharing);
+        VBox removed = new VBox();
+        getChildren().addAll(healing, removed, sharing);
+        page.scope()
+                .watch(
+                        cluster.stateProperty().map(LocalState::removedMembers),
+                        names -> removed.getChildren()
+                                .setAll(names.stream()
+                                        .map(name -> removedLine(name, members))
+                                        .toList()));
         ObservableValue<Boolean> canHeal = commands.enabledProperty(AppCommand.HEAL_ALL);
         // A single member has its own button.
         page.scope()
@@ -91,6 +101,27 @@ public final class LocalOverview extends VBox {
                         isOnScreen,
                         cluster.stateProperty(),
                         cluster.pendingProperty());
+    }
+
+    private Node removedLine(String member, MembersViewModel members) {
+        Label text = Nodes.paragraph(page.text("local.removed", member));
+        text.setGraphic(Icon.INFO.view());
+        Button delete = button(
+                "delete-data-" + member,
+                "local.removed.delete",
+                () -> page.form(Icon.DELETE, "deleteMemberData", member)
+                        .destructive()
+                        .writing(page.gate(), Impact.NO_KEY)
+                        .confirm(() -> {
+                            // The button is about to disappear.
+                            requestFocus();
+                            members.actions().execute(new ClusterCommand.Remove(member));
+                        }));
+        // Only the owner of a running cluster changes its files.
+        return Nodes.row(
+                "overview-line",
+                text,
+                Nodes.shownWhen(delete, cluster.stateProperty().map(LocalState::isRunning)));
     }
 
     private long countImpaired(MembersViewModel members) {

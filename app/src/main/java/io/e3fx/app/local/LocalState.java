@@ -9,6 +9,7 @@ import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,6 +95,14 @@ public sealed interface LocalState {
 
     default Optional<ClusterStatus.ObservedMember> member(String name) {
         return status().flatMap(status -> status.member(name));
+    }
+
+    /** The names of the former members whose data is still on disk. */
+    default List<String> removedMembers() {
+        return status().stream()
+                .flatMap(status -> status.layout().removed().stream())
+                .map(MemberLayout::name)
+                .toList();
     }
 
     default ClusterSettings settings() {

@@ -19,14 +19,11 @@ import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.os.OperatingSystem;
-import io.e3fx.text.Sizes;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
-import javafx.scene.Node;
-import javafx.scene.control.Label;
 
 /** The dialogs that change the settings of an existing local cluster. They restart a running one. Confined to the FX thread. */
 public record SettingsDialogs(
@@ -49,7 +46,6 @@ public record SettingsDialogs(
         Form form = new Form(host.window(), Icon.CLUSTER, texts, "clusterSettings", cluster.name())
                 .add(memory)
                 .add(flags)
-                .add(quotaWarning(MemberQuota.of(stored), memory, flags))
                 .add(port)
                 .paragraph(moveHint())
                 .add(share)
@@ -78,27 +74,6 @@ public record SettingsDialogs(
                     store -> configure("Settings", store, done),
                     problem -> done.accept(Optional.of(problem)));
         });
-    }
-
-    /** Says what a lower quota may discard. It cannot always be rejected, because only running members know their size. */
-    private Node quotaWarning(MemberQuota stored, MemoryField memory, FlagsField flags) {
-        Label warning = Nodes.paragraph("", "remark");
-        warning.setId("quota-warning");
-        Runnable update = () -> warning.setText(enteredQuota(memory, flags)
-                .filter(quota -> quota.isBelow(stored))
-                .map(quota -> texts.get("clusterSettings.lowersQuota", Sizes.text(quota.bytes())))
-                .orElse(""));
-        memory.input().textProperty().subscribe(update);
-        flags.input().textProperty().subscribe(update);
-        return Nodes.shownWhen(warning, warning.textProperty().isNotEmpty());
-    }
-
-    private static Optional<MemberQuota> enteredQuota(MemoryField memory, FlagsField flags) {
-        try {
-            return Optional.of(MemberQuota.of(memory.value(), flags.value()));
-        } catch (IllegalArgumentException _) {
-            return Optional.empty();
-        }
     }
 
     /** Runs before the members stop, so that a typing error interrupts no client. */

@@ -176,7 +176,9 @@ public final class ClusterMove {
         }
     }
 
-    private static ClusterRecord record(ClusterFiles files) throws ClusterException {
-        return files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
+    static ClusterRecord record(ClusterFiles files) throws ClusterException {
+        return files.record()
+                .orElseThrow(() -> new ClusterException("the cluster does not exist"))
+                .withRemovedLast(files.folder());
     }
 }

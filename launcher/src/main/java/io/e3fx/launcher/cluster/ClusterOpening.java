@@ -79,7 +79,8 @@ record ClusterOpening(
             ClusterOpening opening;
             try {
                 Optional<ClusterRecord> stored = known.isReadable() ? files.record() : Optional.empty();
-                opening = bootstrap(files, replacement.stage(), lock, stored, spec);
+                opening = bootstrap(
+                        files, replacement.stage(), lock, stored.map(old -> old.withoutRemoved(folder)), spec);
             } catch (IOException | ClusterException | InterruptedException e) {
                 replacement.finish();
                 throw e;
@@ -163,8 +164,10 @@ record ClusterOpening(
         }
         if (stored.isPresent() && (hasData(folder, stored.get()) || Files.exists(files.initialSnapshot()))) {
             requireCompatible(folder, stored.get(), spec);
+            MemberQuota.of(stored.get().settings().changedBy(spec)).requireKeepsData(new KnownCluster(folder));
             ClusterRecord cluster = changeSettings(files, stored.get(), spec);
-            return reopen(files, lock, cluster, cluster.ports().keySet());
+            return reopen(
+                    files, lock, cluster, cluster.withoutRemoved(folder).ports().keySet());
         }
         ClusterOpening opening = bootstrap(files, files, lock, stored, spec);
         dropDefaultApi(opening, spec);
@@ -179,9 +182,10 @@ record ClusterOpening(
         ClusterSettings settings =
                 stored.map(ClusterRecord::settings).orElse(ClusterSettings.NONE).changedBy(spec);
         if (spec.snapshot().isPresent()) {
-            settings = settings.withMemory(spec.snapshot()
-                    .get()
-                    .check(settings.memory(), wanted.members().size()));
+            settings = MemberQuota.fitting(
+                    spec.snapshot().get().dataBytes(),
+                    settings,
+                    wanted.members().size());
         }
         // Hold the lock until the ports are saved, so that no other process selects the same ports.
         try (ClustersLock _ = ClustersLock.acquire(files.clustersFolder())) {
@@ -275,7 +279,7 @@ record ClusterOpening(
                     + "', restore the file under another name, or recreate this"
                     + " cluster with --fresh, which deletes its data");
         }
-        int members = stored.members().size();
+        int members = stored.withoutRemoved(folder).members().size();
         if (spec.members().isPresent() && spec.members().getAsInt() != members) {
             throw new ClusterException("this cluster already exists with " + members
                     + (members == 1 ? " member" : " members")

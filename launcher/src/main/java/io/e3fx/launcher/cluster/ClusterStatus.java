@@ -5,6 +5,7 @@ import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.Quorum;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -41,6 +42,12 @@ public record ClusterStatus(
     public record ObservedMember(MemberLayout member, ProcessState state, Optional<IssuedCommand> lastFault) {
         public ObservedMember(MemberLayout member, ProcessState state) {
             this(member, state, Optional.empty());
+        }
+
+        /** Whether this is a learner that is being added or started. The cluster is complete without it. */
+        public boolean isStartingLearner() {
+            boolean isBeingAdded = state instanceof ProcessState.Stopped && !Files.exists(member.dataDirectory());
+            return member.isLearner() && (isBeingAdded || state instanceof ProcessState.Starting);
         }
     }
 
@@ -83,7 +90,7 @@ public record ClusterStatus(
 
     /** Returns the state of the quorum, counting only running, unpaused members as available. */
     public Quorum quorum() {
-        return Quorum.of(members.stream().map(ObservedMember::member).toList(), awake());
+        return layout.quorum(awake().stream().map(MemberLayout::name).toList());
     }
 
     /** Returns the members that are running and not paused. */

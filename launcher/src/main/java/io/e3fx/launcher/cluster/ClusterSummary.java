@@ -66,6 +66,10 @@ public record ClusterSummary(
         if (!quorum.hasMajority()) {
             return Condition.NO_QUORUM;
         }
-        return quorum.running() < quorum.members() ? Condition.DEGRADED : Condition.RUNNING;
+        long beingAdded = status.members().stream()
+                .filter(member ->
+                        member.isStartingLearner() && member.state().processId().isEmpty())
+                .count();
+        return quorum.running() + beingAdded < quorum.members() ? Condition.DEGRADED : Condition.RUNNING;
     }
 }

@@ -4,6 +4,7 @@ import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.FaultFile;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.TimeSpan;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,12 +96,13 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
     }
 
     private ClusterStatus status() {
+        ClusterLayout layout = cluster.layout();
         return new ClusterStatus(
-                cluster.layout(),
+                layout,
                 ClusterStatus.Ownership.OWNED,
                 OptionalLong.of(ProcessHandle.current().pid()),
-                cluster.processes().stream()
-                        .map(process -> new ClusterStatus.ObservedMember(process.member(), process.observe()))
+                layout.members().stream()
+                        .map(member -> new ClusterStatus.ObservedMember(member, cluster.observe(member.name())))
                         .toList());
     }
 
@@ -204,6 +206,9 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
     private String start(List<String> names) throws ClusterException, InterruptedException {
         List<String> unfinished = new ArrayList<>();
         List<NodeProcess> started = new ArrayList<>();
+        for (String name : names) {
+            cluster.layout().requireNotRemoved(name);
+        }
         for (String name : names) {
             if (!cluster.member(name).isRunning()) {
                 lastFault(name).clear();

@@ -7,7 +7,6 @@ import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
-import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.text.Sizes;
@@ -42,7 +41,7 @@ public final class FreshStart {
         if (spec.snapshot().isPresent()) {
             SavedCluster snapshot = spec.snapshot().get();
             long dataBytes = snapshot.dataBytes();
-            var _ = MemberMemory.requiredFor(dataBytes, settings.memory(), members);
+            var _ = MemberQuota.fitting(dataBytes, settings, members);
             requireOutside(cluster, snapshot.file());
             requireDiskSpace(cluster, snapshot, members * (dataBytes + MEMBER_FILES_BYTES));
             if (settings.listen().isPresent()) {

@@ -123,7 +123,7 @@ public final class KnownCluster {
 
     private ClusterStatus observe(Set<String> responding) throws ClusterException {
         ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
-        ClusterLayout layout = ClusterLayout.of(folder, record);
+        ClusterLayout layout = ClusterLayout.read(folder, record);
         ClusterStatus.Ownership ownership = ownership();
         ProcessTable runs = files.processTable();
         List<ClusterStatus.ObservedMember> members = new ArrayList<>();
@@ -355,7 +355,7 @@ public final class KnownCluster {
         var _ = ExtraFlags.check(flags);
         try (FileChannel _ = OwnerLock.acquire(files)) {
             ClusterOpening.requireStopped(files, name());
-            ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
+            ClusterRecord record = ClusterMove.record(files);
             // The new address is stored last, so that a rejected port neither exposes the cluster nor resets its auth.
             ClusterSpec interim = access.listen().isPresent() ? ClusterSpec.ANY.unshared() : ClusterSpec.ANY;
             ClusterRecord changed = record.with(
@@ -406,7 +406,12 @@ public final class KnownCluster {
         try (FileChannel own = OwnerLock.acquire(files)) {
             ClusterOpening.requireStopped(files, name());
             if (extent == Extent.DATA && isReadable()) {
+                ClusterRecord stored = files.record().orElseThrow();
+                ClusterRecord current = stored.withoutRemoved(folder);
                 new DataReplacement(files).clear();
+                if (!current.equals(stored)) {
+                    files.save(current);
+                }
                 return;
             }
             for (Path child : DataReplacement.children(folder)) {

@@ -92,10 +92,9 @@ public final class LocalCluster implements AutoCloseable {
     private volatile boolean hasReportedLeader;
     private volatile Optional<SpooledFile> seed = Optional.empty();
 
-    // These three fields are guarded by synchronized (members). The layout may also be read without the lock.
+    // Guarded by synchronized (members). The record may also be read without the lock.
     private final SequencedMap<String, NodeProcess> members = new LinkedHashMap<>();
-    private ClusterRecord record;
-    private volatile ClusterLayout layout;
+    private volatile ClusterRecord record;
 
     private LocalCluster(
             Path folder, ClusterOpening opening, boolean isTemporary, NodeRuntime runtime, ClusterListener listener)
@@ -106,7 +105,7 @@ public final class LocalCluster implements AutoCloseable {
         this.runtime = runtime;
         this.listener = listener;
         this.record = opening.cluster();
-        this.layout = ClusterLayout.of(folder, record);
+        ClusterLayout layout = layout();
         this.changes = new MemberChanges(this);
         this.handler = new CommandHandler(this);
         ClientOptions options = setup.admitted(layout.access().guestOptions())
@@ -116,8 +115,8 @@ public final class LocalCluster implements AutoCloseable {
         this.client = new V2Client(layout.endpoints(), options);
         this.table = new ProcessTableFile(opening.files());
         this.housekeeping = new Housekeeping(this);
-        for (MemberLayout member : layout.members()) {
-            members.put(member.name(), process(member));
+        for (String name : record.ports().keySet()) {
+            members.put(name, process(layout, name));
         }
     }
 
@@ -180,9 +179,9 @@ public final class LocalCluster implements AutoCloseable {
                 opening.files().clearDetached();
             }
             opening.portShifts().forEach(this::emit);
-            layout.members().forEach(this::portsAssigned);
+            layout().members().forEach(this::portsAssigned);
             opening.runningProcesses().forEach((name, found) -> member(name).adopt(found));
-            opening.files().saveOwner(layout.endpoints());
+            opening.files().saveOwner(layout().endpoints());
             ownerPort.open();
             leaderWatch.start();
             housekeeping.start();
@@ -194,8 +193,9 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
+    /** Reads the current layout, which other clients can change at any time. */
     public ClusterLayout layout() {
-        return layout;
+        return ClusterLayout.read(opening.files().folder(), record);
     }
 
     NodeRuntime runtime() {
@@ -248,6 +248,7 @@ public final class LocalCluster implements AutoCloseable {
                 throw new ClusterException(String.join("\n", reasons));
             }
         }
+        ClusterLayout layout = layout();
         if (new ClusterSecrets(layout.access()).isAuthPending()) {
             AuthSetup.run(this);
         }
@@ -315,15 +316,10 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Counts the members that are running and not paused. */
     public Quorum quorum() {
-        // A process keeps the layout with which it was created, so only the cluster's own has a later promotion.
-        List<MemberLayout> all = layout.members();
-        List<String> awake = processes().stream()
+        return layout().quorum(processes().stream()
                 .filter(NodeProcess::isAwake)
                 .map(process -> process.member().name())
-                .toList();
-        return Quorum.of(
-                all,
-                all.stream().filter(member -> awake.contains(member.name())).toList());
+                .toList());
     }
 
     /**
@@ -361,10 +357,10 @@ public final class LocalCluster implements AutoCloseable {
     /** Forbids further starts if the members were started and all have exited since. Returns whether that is so. */
     boolean retireIfIdle() {
         synchronized (starts) {
-            if (!hasStarted || processes().stream().anyMatch(NodeProcess::isRunning)) {
+            if (!hasStarted || allProcesses().stream().anyMatch(NodeProcess::isRunning)) {
                 return false;
             }
-            processes().forEach(NodeProcess::retire);
+            allProcesses().forEach(NodeProcess::retire);
             return true;
         }
     }
@@ -374,16 +370,23 @@ public final class LocalCluster implements AutoCloseable {
      * counts as stopped.
      */
     public ProcessState status(String member) {
-        return processes().stream()
-                .filter(process -> process.member().name().equals(member))
-                .findFirst()
-                .map(NodeProcess::status)
-                .orElseGet(ProcessState.Stopped::new);
+        return find(member).map(NodeProcess::status).orElseGet(ProcessState.Stopped::new);
+    }
+
+    /** Like {@link #status}, but notices if another program has paused the process. */
+    ProcessState observe(String member) {
+        return find(member).map(NodeProcess::observe).orElseGet(ProcessState.Stopped::new);
+    }
+
+    private Optional<NodeProcess> find(String member) {
+        synchronized (members) {
+            return Optional.ofNullable(members.get(member));
+        }
     }
 
     /** Returns the command line that starts the member manually. */
     public NodeCommand command(String member) {
-        ClusterLayout now = layout;
+        ClusterLayout now = layout();
         return NodeCommand.of(runtime, now, now.member(member));
     }
 
@@ -423,7 +426,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Stops all members concurrently and waits for their processes to exit. */
     public void stop() throws InterruptedException {
-        MembersShutdown.stop(processes());
+        MembersShutdown.stop(allProcesses());
     }
 
     /**
@@ -481,14 +484,14 @@ public final class LocalCluster implements AutoCloseable {
             return;
         }
         // Forbid further starts first, so that no other thread can restart a member after it is stopped.
-        processes().forEach(NodeProcess::retire);
+        allProcesses().forEach(NodeProcess::retire);
         signalChange();
         handler.close();
         ownerPort.close();
         housekeeping.close();
         leaderWatch.interrupt();
         boolean stopsAll = stopsEvenIfDetached || !isDetached();
-        boolean interrupted = stopsAll && MembersShutdown.stopUninterruptibly(processes());
+        boolean interrupted = stopsAll && MembersShutdown.stopUninterruptibly(allProcesses());
         client.close();
         deliveries.close();
         try {
@@ -503,17 +506,23 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Returns a copy of the list of member processes, in member order. */
+    /** Returns the processes of the current members, in member order. */
     List<NodeProcess> processes() {
+        ClusterLayout layout = layout();
+        return allProcesses().stream()
+                .filter(process -> !layout.isRemoved(process.member().name()))
+                .toList();
+    }
+
+    /** Includes removed members. One that was paused or isolated has not noticed its removal, and still runs. */
+    private List<NodeProcess> allProcesses() {
         synchronized (members) {
             return List.copyOf(members.values());
         }
     }
 
     ClusterRecord record() {
-        synchronized (members) {
-            return record;
-        }
+        return record;
     }
 
     /**
@@ -525,7 +534,7 @@ public final class LocalCluster implements AutoCloseable {
     void putEntry(ClusterRecord.Entry entry) throws ClusterException {
         synchronized (members) {
             saveRecord(record.with(entry));
-            members.put(entry.name(), process(layout.member(entry.name())));
+            members.put(entry.name(), process(layout(), entry.name()));
         }
     }
 
@@ -551,10 +560,10 @@ public final class LocalCluster implements AutoCloseable {
         }
         try {
             ClusterRecord saved = opening.files().saveKeepingAuth(next);
-            ClusterLayout changed = ClusterLayout.of(layout.folder(), saved);
-            opening.files().saveOwner(changed.endpoints());
+            opening.files()
+                    .saveOwner(
+                            ClusterLayout.read(opening.files().folder(), saved).endpoints());
             record = saved;
-            layout = changed;
         } catch (IOException e) {
             throw new ClusterException("cannot write " + ClusterException.reason(e), e);
         }
@@ -582,14 +591,14 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private List<Endpoint> servingEndpoints() {
-        return processes().stream()
+        return allProcesses().stream()
                 .filter(NodeProcess::isServing)
                 .map(process -> process.member().endpoint())
                 .toList();
     }
 
     private void leaderFound(Endpoint leader) {
-        layout.members().stream()
+        layout().members().stream()
                 .filter(member -> member.endpoint().equals(leader))
                 .forEach(member -> emit(new ClusterEvent.LeaderKnown(member.name())));
         hasReportedLeader = true;
@@ -621,7 +630,8 @@ public final class LocalCluster implements AutoCloseable {
         nextChange.getAndSet(new CountDownLatch(1)).countDown();
     }
 
-    private NodeProcess process(MemberLayout member) {
+    private NodeProcess process(ClusterLayout layout, String name) {
+        MemberLayout member = layout.member(name);
         return new NodeProcess(member, runtime, NodeCommand.of(runtime, layout, member), client, table, this::emit);
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.client.cluster.Member;
 import io.e3fx.files.Folders;
 import io.e3fx.launcher.cluster.files.ClustersLock;
 import io.e3fx.launcher.cluster.logs.NodeLog;
@@ -43,6 +44,8 @@ final class MemberChanges {
      */
     private static final Duration LEAVE_DEADLINE = Duration.ofSeconds(10);
 
+    private static final Duration PAUSE = Duration.ofMillis(20);
+
     private final LocalCluster cluster;
     private final ReentrantLock changeLock = new ReentrantLock(true);
 
@@ -84,14 +87,11 @@ final class MemberChanges {
     }
 
     /** Takes note of the learners that another client, such as etcdctl, has promoted. */
-    private void recordPromotions() throws ClusterException, InterruptedException {
+    private void recordPromotions() throws ClusterException {
         for (MemberLayout member : cluster.layout().members()) {
-            if (member.isLearner()
-                    && MemberAdmin.of(member)
-                            .raft()
-                            .filter(raft -> raft.voterIds().contains(raft.memberId()))
-                            .isPresent()) {
-                cluster.updateEntry(cluster.record().entry(member.name()).promoted());
+            Entry entry = cluster.record().entry(member.name());
+            if (entry.origin() == Origin.LEARNER && !member.isLearner()) {
+                cluster.updateEntry(entry.promoted());
             }
         }
     }
@@ -101,6 +101,7 @@ final class MemberChanges {
         changeLock.lockInterruptibly();
         try {
             recordPromotions();
+            cluster.layout().requireNotRemoved(name);
             Entry entry = cluster.record().entry(name);
             if (entry.origin() != Origin.LEARNER) {
                 return false;
@@ -108,6 +109,8 @@ final class MemberChanges {
             if (entry.unfinished().isPresent()) {
                 throw unfinishedChange(entry);
             }
+            // An owner that has just adopted the learner has not polled it yet.
+            cluster.awaitStart(List.of(cluster.member(name)), JOIN_DEADLINE, JOIN_DEADLINE);
             Optional<String> problem = cluster.member(name).notReadyReason();
             if (problem.isPresent()) {
                 throw new ClusterException("only a running learner can be promoted: " + problem.get());
@@ -172,6 +175,7 @@ final class MemberChanges {
         changeLock.lockInterruptibly();
         try {
             ClusterRecord record = cluster.record();
+            cluster.layout().requireNotRemoved(wanted.orElse(""));
             String name = newName(record, wanted);
             requireNoOtherChange(record, name);
             require(MembershipChange.ADD, name);
@@ -241,6 +245,11 @@ final class MemberChanges {
         try {
             recordPromotions();
             Entry entry = cluster.record().entry(name);
+            if (cluster.layout().isRemoved(name)) {
+                // Only its files are left, so no quorum is needed.
+                undoIfRejected(entry, () -> leave(name, Optional.empty()));
+                return;
+            }
             require(MembershipChange.REMOVE, name);
             Optional<String> id = idToRemove(entry);
             if (id.isPresent()) {
@@ -322,7 +331,17 @@ final class MemberChanges {
             throw new ClusterException("cannot delete " + ClusterException.reason(e), e);
         }
         cluster.removeEntry(name);
+        awaitUnlisted(id);
         cluster.emit(new ClusterEvent.Removed(name));
+    }
+
+    /** Waits until the members have stored the removal. Until then, the member would pass for an external one. */
+    private void awaitUnlisted(Optional<String> id) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + LEAVE_DEADLINE.toNanos();
+        while (cluster.layout().external().stream().anyMatch(member -> id.equals(Optional.of(member.id())))
+                && System.nanoTime() - deadlineNanos < 0) {
+            Thread.sleep(PAUSE);
+        }
     }
 
     private void wipeAndRejoin(String name, Optional<String> id)
@@ -381,6 +400,10 @@ final class MemberChanges {
                 }
             }
         }
+        if (cluster.layout().isRemoved(entry.name())) {
+            // A member that another client has added may have its name by now.
+            return Optional.empty();
+        }
         return memberListViaPeers(entry.name()).id(cluster.layout().member(entry.name()));
     }
 
@@ -416,13 +439,21 @@ final class MemberChanges {
 
     private void require(MembershipChange change, String name) throws ClusterException, InterruptedException {
         new ClusterSetup(cluster.layout().folder()).requireFinished();
-        Optional<ClusterRejection> rejection = change.rejection(
-                name,
-                othersOf(name).stream()
-                        .filter(other -> change.dependsOn(other.isLearner()))
-                        .map(MemberLayout::name)
-                        .toList(),
-                servingPeers(name).stream().map(MemberLayout::name).toList());
+        List<String> others = othersOf(name).stream()
+                .filter(other -> change.dependsOn(other.isLearner()))
+                .map(MemberLayout::name)
+                .toList();
+        List<String> ready = servingPeers(name).stream().map(MemberLayout::name).toList();
+        if (change != MembershipChange.REMOVE) {
+            // The cluster would reject the addition, and by then a wipe has deleted the data.
+            for (Member external : cluster.layout().external()) {
+                if (external.isUnstarted() && !external.isLearner()) {
+                    throw new ClusterException(
+                            ClusterRejection.of(ClusterRejection.Reason.EXTERNAL_UNSTARTED, external.id()));
+                }
+            }
+        }
+        Optional<ClusterRejection> rejection = change.rejection(name, others, ready);
         if (rejection.isPresent()) {
             throw new ClusterException(rejection.get());
         }

@@ -90,9 +90,16 @@ public final class MemberRoles {
         if (need == Need.STOPPED || need == Need.PAUSED) {
             return onlyInactive(word, need);
         }
-        int size = status.members().size();
+        List<MemberLayout> voters = status.layout().members().stream()
+                .filter(member -> !member.isLearner())
+                .toList();
+        int size = voters.size();
         if (word.equals(FOLLOWER) && size == 1) {
-            throw new ClusterException("there is no follower: the cluster has only one member");
+            throw new ClusterException(
+                    status.members().size() == 1
+                            ? "there is no follower: the cluster has only one member"
+                            : "there is no follower: " + voters.getFirst().name()
+                                    + " is the only voter; select a learner by its name");
         }
         long deadlineNanos = System.nanoTime() + ELECTION_DEADLINE.toNanos();
         while (true) {
@@ -101,11 +108,16 @@ public final class MemberRoles {
             if (found.isPresent()) {
                 return found.get();
             }
-            long connected = status.awake().size()
-                    - views.stream().filter(View::isIsolated).count();
+            long connected = status.awake().stream()
+                            .filter(member -> !member.isLearner())
+                            .count()
+                    - views.stream()
+                            .filter(view -> view.isIsolated() && view.isVoter())
+                            .count();
             if (size > 1 && connected <= size / 2) {
                 throw new ClusterException("there is no " + word + ": only " + connected + " of " + size
-                        + " members are running and connected, which is no quorum");
+                        + (size == status.members().size() ? " members" : " voters")
+                        + " are running and connected, which is no quorum");
             }
             if (System.nanoTime() - deadlineNanos > 0) {
                 throw new ClusterException("there is no " + word + ": no leader was elected within "

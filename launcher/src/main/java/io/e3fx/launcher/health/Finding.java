@@ -193,7 +193,7 @@ public sealed interface Finding {
     /** These members were added and have never started. */
     record Unstarted(List<String> members, boolean areLearners) implements Finding {}
 
-    /** These learners are running, and have not been promoted. */
+    /** These learners are running or starting, and have not been promoted. */
     record Learners(List<String> members) implements Finding {
         @Override
         public Severity severity() {

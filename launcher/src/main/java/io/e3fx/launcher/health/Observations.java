@@ -117,8 +117,7 @@ public record Observations(
         Predicate<ObservedMember> isWaiting =
                 member -> facts.getOrDefault(member.id(), MemberFacts.NONE).presence() == MemberFacts.Presence.WAITING;
         return Stream.of(
-                        causes.entrySet().stream()
-                                .<Finding>map(known -> new Finding.Impaired(known.getKey(), known.getValue())),
+                        causes.entrySet().stream().map(known -> impaired(known.getKey(), known.getValue())),
                         findingIfAny(unexplained(isReplaced), Finding.Replaced::new),
                         findingIfAny(
                                 names(_ -> cluster.isGrpcProxy()),
@@ -143,6 +142,14 @@ public record Observations(
                         unstarted(false),
                         unstarted(true))
                 .flatMap(Function.identity());
+    }
+
+    private Finding impaired(String name, KnownCause cause) {
+        Predicate<ObservedMember> isStarting = member -> cause == KnownCause.STARTING
+                || (cause == KnownCause.STOPPED && member.observedState() == ObservedState.UNSTARTED);
+        boolean isStartingLearner =
+                names(isStarting.and(ObservedMember::isLearner)).contains(name);
+        return isStartingLearner ? new Finding.Learners(List.of(name)) : new Finding.Impaired(name, cause);
     }
 
     private Stream<Finding> unstarted(boolean areLearners) {

@@ -39,5 +39,12 @@ class MemberQuotaIT {
                             .requireKeepsData(known))
                     .hasMessageContaining("too low for the 3");
         }
+
+        ClusterSpec lowered = ClusterSpec.ANY.withMemberFlags(Optional.of(List.of("--quota-backend-bytes=3500000")));
+        assertThatThrownBy(() -> LocalCluster.open(known.folder(), lowered, NodeRuntime.find(), _ -> {}))
+                .hasMessageContaining("only running members know its size");
+        assertThat(known.readStatus().layout().settings().memberFlags()).isEmpty();
+        assertThatThrownBy(() -> FreshStart.check(known, lowered.withSnapshot(new SavedCluster(home.resolve("saved")))))
+                .hasMessageContaining("too low for the 3");
     }
 }

@@ -41,7 +41,7 @@ final class MemberCommandRunner {
     void run(MemberCommand command, String member) {
         switch (command) {
             case START -> send(new ClusterCommand.Start(List.of(member)));
-            case LEAD -> model.actions().process(member).ifPresent(_ -> send(new ClusterCommand.Lead(member)));
+            case LEAD -> disrupt(command, member, new ClusterCommand.Lead(member));
             case STOP -> disrupt(command, member, new ClusterCommand.Stop(member));
             case KILL -> disrupt(command, member, new ClusterCommand.Kill(member));
             case PAUSE -> disrupt(command, member, new ClusterCommand.Pause(member));

@@ -67,7 +67,7 @@ public final class MemberStrip extends HBox implements AutoCloseable {
         getChildren().addAll(folded, Nodes.spacer(), leader, quorum, term, raftIndex, etcdIndex);
         subscriptions.add(model.cardsProperty().subscribe(this::tick));
         subscriptions.add(model.clusterProperty().subscribe(this::tick));
-        subscriptions.add(model.tableShownProperty().subscribe(_ -> tick()));
+        subscriptions.onChange(this::tick, model.tableShownProperty(), model.probedProperty());
     }
 
     /** Updates the strip. Call this periodically, because the strip shows how long a member has been down. */
@@ -194,7 +194,13 @@ public final class MemberStrip extends HBox implements AutoCloseable {
                 isKnown ? texts.get(count, cluster.upCount(), cluster.members().size()) : "");
         Nodes.toggleStyleClass(quorum, "bad", isKnown && !cluster.hasQuorum());
         boolean isInTable = model.tableShownProperty().get();
-        raftIndex.setText(isInTable ? "" : number("members.raftIndex", cluster.raftIndex()));
+        if (isInTable) {
+            raftIndex.setText(model.probedProperty().get() ? texts.get("members.raftIndex.probes") : "");
+        } else {
+            raftIndex.setText(number(
+                    model.probedProperty().get() ? "members.raftIndex.probed" : "members.raftIndex",
+                    cluster.raftIndex()));
+        }
         term.setText(isInTable ? "" : number("members.term", cluster.raftTerm()));
         long watched = watchedRevision.getAsLong();
         OptionalLong revision =

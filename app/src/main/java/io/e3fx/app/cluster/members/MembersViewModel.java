@@ -79,6 +79,7 @@ public final class MembersViewModel {
     private final MemberActions actions;
     private final List<Consumer<MemberPoll>> pollListeners = new ArrayList<>();
     private final BooleanProperty tableShown = new SimpleBooleanProperty();
+    private final BooleanProperty probed = new SimpleBooleanProperty();
     private final ReadOnlyObjectWrapper<ObservedCluster> cluster = new ReadOnlyObjectWrapper<>(ObservedCluster.NOTHING);
     private final ReadOnlyObjectWrapper<List<Card>> cards = new ReadOnlyObjectWrapper<>(List.of());
 
@@ -116,6 +117,11 @@ public final class MembersViewModel {
     /** Whether the current page has the table of members, so that the strip need not list them. */
     public BooleanProperty tableShownProperty() {
         return tableShown;
+    }
+
+    /** Whether the app's write probes have raised the Raft index since the previous poll. */
+    public BooleanProperty probedProperty() {
+        return probed;
     }
 
     /** Returns the texts whose advice the user of this cluster can follow. */

@@ -15,6 +15,7 @@ import io.e3fx.launcher.health.MetricsWindow;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -191,8 +192,10 @@ public final class TimelineViewModel implements FaultMeter, AutoCloseable {
         boolean isRestarting = restarts.accept(
                 members.cardsProperty().get(),
                 members.actions().faults().stream().anyMatch(InjectedFault::hasDuration));
+        List<ProbeEvent> probed = loop.map(ProbeLoop::drain).orElse(List.of());
+        probed.forEach(history::record);
+        members.probedProperty().set(probed.stream().anyMatch(ProbeEvent.Acknowledged.class::isInstance));
         loop.ifPresent(probes -> {
-            probes.drain().forEach(history::record);
             rejection.set(probes.rejection());
             ObservedCluster cluster = members.clusterProperty().get();
             if (!isRestarting && cluster.upCount() > 0 && !hasQuorum) {

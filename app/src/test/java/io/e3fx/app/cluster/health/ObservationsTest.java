@@ -25,6 +25,7 @@ import io.e3fx.launcher.health.Finding.Check;
 import io.e3fx.launcher.health.Finding.Severity;
 import io.e3fx.launcher.health.FindingText;
 import io.e3fx.launcher.health.HealthHistory;
+import io.e3fx.launcher.health.KnownCause;
 import io.e3fx.launcher.health.MemberCertificates;
 import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.launcher.health.MemberQuotas;
@@ -59,6 +60,7 @@ class ObservationsTest {
     private long bytes = 799;
     private long bytesInUse = 100;
     private long term = 2;
+    private final Map<String, KnownCause> causes = new HashMap<>();
     private final Map<String, String> metrics = new HashMap<>();
     private final Map<String, MemberFacts> facts = new HashMap<>();
 
@@ -112,6 +114,29 @@ class ObservationsTest {
         assertThat(poll(member("a", LEADER, 9), member("b", FOLLOWER, 9)))
                 .containsExactly(
                         new Finding.AlarmActive(Alarm.Kind.CORRUPT, List.of()), new Finding.UnknownErrors(errors));
+    }
+
+    @Test
+    void startingLearnerIsNoWarningButAStoppedOneIs() {
+        OptionalLong none = OptionalLong.empty();
+        ObservedMember learner = ObservedMembers.of(
+                "id_b",
+                "b",
+                Optional.empty(),
+                DOWN,
+                none,
+                none,
+                none,
+                Optional.empty(),
+                Optional.empty(),
+                true,
+                Optional.empty());
+
+        causes.put("b", KnownCause.STARTING);
+        assertThat(poll(member("a", LEADER, 9), learner)).containsExactly(new Finding.Learners(List.of("b")));
+        causes.put("b", KnownCause.STOPPED);
+        assertThat(poll(member("a", LEADER, 9), learner))
+                .containsExactly(new Finding.Impaired("b", KnownCause.STOPPED));
     }
 
     @Test
@@ -422,14 +447,7 @@ class ObservationsTest {
                             MemberFacts.Presence.RESPONDING));
         }
         List<Finding> findings = new Observations(
-                        cluster,
-                        history,
-                        facts,
-                        Evidence.NONE,
-                        Map.of(),
-                        client.map(ObservationsTest::chain),
-                        false,
-                        now)
+                        cluster, history, facts, Evidence.NONE, causes, client.map(ObservationsTest::chain), false, now)
                 .verdict()
                 .findings();
         for (Finding finding : findings) {

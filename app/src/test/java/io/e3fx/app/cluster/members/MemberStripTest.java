@@ -65,6 +65,15 @@ class MemberStripTest {
         stage.show();
     }
 
+    @Test
+    void saysWhenProbesRaiseTheRaftIndex(FxRobot robot) {
+        robot.interact(() -> model.probedProperty().set(true));
+        assertThat(shows(robot, "Raft index 5,029 (probing)")).isTrue();
+        robot.interact(() -> model.tableShownProperty().set(true));
+        assertThat(shows(robot, "The app\u2019s write probes raise the Raft index"))
+                .isTrue();
+    }
+
     @AfterEach
     void close(FxRobot robot) {
         robot.interact(stage::hide);

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.cluster;
 
+import io.e3fx.client.cluster.Member;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
@@ -35,7 +36,7 @@ final class FailedMember {
         return lines;
     }
 
-    /** Describes all failed members of a cluster. */
+    /** Describes all failed members of a cluster, and those that other clients have removed or added. */
     static List<String> lines(ClusterStatus cluster) {
         List<String> lines = new ArrayList<>();
         for (ClusterStatus.ObservedMember status : cluster.members()) {
@@ -43,6 +44,21 @@ final class FailedMember {
                     && message(status).isPresent()) {
                 lines.addAll(lines(cluster.layout(), status.member(), failed, cluster.quorum()));
             }
+        }
+        lines.addAll(outsideChanges(cluster.layout()));
+        return lines;
+    }
+
+    static List<String> outsideChanges(ClusterLayout cluster) {
+        List<String> lines = new ArrayList<>();
+        cluster.removed().forEach(member -> lines.add(cluster.removalAdvice(member.name())));
+        for (Member member : cluster.external()) {
+            lines.add((member.isLearner() ? "learner " : "member ")
+                    + (member.isUnstarted()
+                            ? member.id() + " has never started"
+                            : member.name() + " is not run by e3fx")
+                    + ": another client added it with the peer URL "
+                    + member.peerUrls().getFirst());
         }
         return lines;
     }

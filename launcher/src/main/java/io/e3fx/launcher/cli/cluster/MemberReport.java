@@ -128,6 +128,11 @@ record MemberReport(
         return observed.member().name();
     }
 
+    boolean isLearner() {
+        return observed.member().isLearner();
+    }
+
+    /** The role in Raft, in which a learner is a follower. */
     Optional<String> role() {
         return response.map(polled -> switch (polled.stats().value().role()) {
             case LEADER -> "leader";

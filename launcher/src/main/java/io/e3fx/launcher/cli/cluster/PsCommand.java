@@ -93,7 +93,7 @@ public final class PsCommand implements Callable<Integer> {
                     Cell.of(report.name()),
                     Cell.of("node --name " + report.name() + " ..."),
                     Cell.of(stateAndFaults(report), tone(report)),
-                    Cell.of(report.role().orElse("")),
+                    Cell.of(report.isLearner() ? "learner" : report.role().orElse("")),
                     Cell.of(text(report.raftTerm())),
                     Cell.of(text(report.raftIndex())),
                     Cell.of(
@@ -170,6 +170,7 @@ public final class PsCommand implements Callable<Integer> {
                 .with("exitCode", state instanceof ProcessState.Failed failed ? failed.exitCode() : JsonObject.NULL)
                 .with("pid", state.processId())
                 .with("role", report.role())
+                .with("isLearner", report.isLearner())
                 .with("raftTerm", report.raftTerm())
                 .with("raftIndex", report.raftIndex())
                 .withAll(FaultText.json(report.faults()))

@@ -88,7 +88,13 @@ public final class StatusCommand implements Callable<Integer> {
             if (serving == 0) {
                 return Health.NO_LEADER;
             }
-            return serving == members.size() && storage.problems().isEmpty() ? Health.HEALTHY : Health.DEGRADED;
+            long starting = members.stream()
+                    .filter(member -> !member.isServing() && member.observed().isStartingLearner())
+                    .count();
+            return serving + starting == status.quorum().members()
+                            && storage.problems().isEmpty()
+                    ? Health.HEALTHY
+                    : Health.DEGRADED;
         }
 
         long servingCount() {
@@ -162,6 +168,9 @@ public final class StatusCommand implements Callable<Integer> {
             report.etcdIndex().ifPresent(index -> lines.add("  etcd index  " + index));
         }
         report.members().stream()
+                .filter(MemberReport::isLearner)
+                .forEach(member -> lines.add("  Learner     " + member.name()));
+        report.members().stream()
                 .filter(member -> !FaultText.of(member.faults()).isEmpty())
                 .map(member -> member.name() + ": " + FaultText.of(member.faults()))
                 .forEach(line -> lines.add("  Faults      " + line));
@@ -188,7 +197,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     private static String verdict(Report report, AnsiColours colours) {
-        int all = report.members().size();
+        int all = report.status().quorum().members();
         String serve = all == 1 ? " member ready" : " members ready";
         String count = report.servingCount() + " of " + all + serve;
         return switch (report.health()) {
@@ -244,6 +253,11 @@ public final class StatusCommand implements Callable<Integer> {
                 .with(
                         "members",
                         report.members().stream().map(StatusCommand::json).toList())
+                .with(
+                        "removedMembers",
+                        report.status().layout().removed().stream()
+                                .map(MemberLayout::name)
+                                .toList())
                 .with("clientUrls", report.addresses().endpoints())
                 .with("listen", report.status().layout().settings().listen().map(ListenAddress::toString))
                 .with("listenWarning", report.listenWarning())
@@ -259,6 +273,7 @@ public final class StatusCommand implements Callable<Integer> {
         return JsonObject.EMPTY
                 .with("name", member.name())
                 .with("state", PsCommand.jsonState(member))
+                .with("isLearner", member.isLearner())
                 .withAll(FaultText.json(member.faults()))
                 .with("lastWords", PsCommand.failureMessage(member));
     }

@@ -219,11 +219,12 @@ public final class UpReport implements ClusterListener {
                     Cell.of(member.name()),
                     Cell.of(Integer.toString(member.ports().clientPort())),
                     Cell.of(Integer.toString(member.ports().peerPort())),
-                    Cell.of(state(member.name(), observed.state(), client.via(member.endpoint())))));
+                    Cell.of(state(member, observed.state(), client.via(member.endpoint())))));
         }
         List<String> lines = new ArrayList<>();
         lines.add("");
         lines.addAll(table.lines(colours));
+        lines.addAll(FailedMember.outsideChanges(cluster.layout()));
         ListenReport.address(addresses.own())
                 .ifPresent(address -> lines.addAll(List.of("", "Also listening on " + address)));
         if (cluster.layout()
@@ -436,11 +437,12 @@ public final class UpReport implements ClusterListener {
         }
     }
 
-    private String state(String name, ProcessState status, V2Client member) {
+    private String state(MemberLayout layout, ProcessState status, V2Client member) {
         return switch (status) {
             case ProcessState.Stopped _ -> "stopped";
             case ProcessState.Starting s -> "starting, PID " + s.pid();
-            case ProcessState.Up r -> "running, " + role(name, member) + ", PID " + r.pid();
+            case ProcessState.Up r ->
+                "running, " + (layout.isLearner() ? "learner" : role(layout.name(), member)) + ", PID " + r.pid();
             case ProcessState.Paused p -> "paused, PID " + p.pid();
             case ProcessState.Failed f -> "failed" + EventText.withStatus(f.exitCode());
         };

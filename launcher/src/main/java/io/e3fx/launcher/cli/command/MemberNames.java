@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.command;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MemberRoles;
+import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.text.SimilarWord;
 import java.util.LinkedHashSet;
@@ -20,6 +21,9 @@ public final class MemberNames {
      * @throws CommandFailure if it does not exist; the message suggests a similar name or lists all names
      */
     public static ClusterStatus.ObservedMember require(ClusterStatus status, String name) throws CommandFailure {
+        if (status.layout().isRemoved(name)) {
+            throw new CommandFailure(ExitCode.FAILED, status.layout().removalAdvice(name));
+        }
         List<String> names =
                 status.members().stream().map(member -> member.member().name()).toList();
         return status.member(name)
@@ -57,6 +61,10 @@ public final class MemberNames {
             throws CommandFailure, ClusterException, InterruptedException {
         Set<ClusterStatus.ObservedMember> members = new LinkedHashSet<>();
         for (String word : words) {
+            if (status.layout().isRemoved(word)) {
+                members.add(new ClusterStatus.ObservedMember(status.layout().member(word), new ProcessState.Stopped()));
+                continue;
+            }
             String name = resolve(known, status, List.of(word), MemberRoles.Need.CONNECTED)
                     .getFirst();
             if (!name.equals(word)) {

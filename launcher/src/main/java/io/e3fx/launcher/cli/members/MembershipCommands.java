@@ -44,8 +44,10 @@ public final class MembershipCommands {
         @Override
         final void run(KnownCluster known, ClusterStatus status)
                 throws CommandFailure, ClusterException, InterruptedException, IOException {
-            String name = MemberNames.resolve(known, status, List.of(member), MemberRoles.Need.CONNECTED)
-                    .getFirst();
+            String name = status.layout().isRemoved(member)
+                    ? member
+                    : MemberNames.resolve(known, status, List.of(member), MemberRoles.Need.CONNECTED)
+                            .getFirst();
             requireRunning(known, status);
             yes.confirm(context, "the data of member " + name);
             send(known, command.apply(name));

@@ -1,29 +1,75 @@
 package io.e3fx.launcher.cluster.spec;
 
+import io.e3fx.client.cluster.Member;
 import io.e3fx.client.transport.Endpoint;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The directory of a local cluster, and the names, ports and files of its members. Immutable.
  *
  * @param members in the order in which they were added; names and ports are unique
  * @param settings the settings shared by all members
+ * @param removed the former members that another client has removed, and whose files still exist
+ * @param external the members that another client has added, and that e3fx does not run
  */
-public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSettings settings) {
+public record ClusterLayout(
+        Path folder,
+        List<MemberLayout> members,
+        ClusterSettings settings,
+        List<MemberLayout> removed,
+        List<Member> external) {
 
     public ClusterLayout {
         members = List.copyOf(members);
+        removed = List.copyOf(removed);
+        external = List.copyOf(external);
+    }
+
+    public ClusterLayout(Path folder, List<MemberLayout> members, ClusterSettings settings) {
+        this(folder, members, settings, List.of(), List.of());
     }
 
     public ClusterLayout(Path folder, List<MemberLayout> members) {
         this(folder, members, ClusterSettings.NONE);
     }
 
+    /**
+     * Returns the layout of the record, corrected by the member list in the data directories. That list decides who is a
+     * member and who votes, except for a member whose change e3fx has not finished.
+     */
+    public static ClusterLayout read(Path folder, ClusterRecord cluster) {
+        ClusterLayout recorded = of(folder, cluster);
+        Optional<StoredMemberList> list = StoredMemberList.newest(recorded.members);
+        if (list.isEmpty()) {
+            return recorded;
+        }
+        List<MemberLayout> members = new ArrayList<>();
+        List<MemberLayout> removed = new ArrayList<>();
+        List<Member> external = new ArrayList<>(list.get().members());
+        for (MemberLayout member : recorded.members) {
+            Optional<Member> listed = list.get().find(member);
+            listed.ifPresent(external::remove);
+            if (cluster.entry(member.name()).unfinished().isPresent()) {
+                members.add(member);
+            } else if (listed.isEmpty()) {
+                removed.add(member);
+            } else {
+                members.add(listed.get().isLearner() ? member : member.promoted());
+            }
+        }
+        // A cluster that has moved on without any of our members is not e3fx's to describe.
+        return members.isEmpty() ? recorded : new ClusterLayout(folder, members, cluster.settings(), removed, external);
+    }
+
+    /** Returns the layout of the record alone. */
     public static ClusterLayout of(Path folder, ClusterRecord cluster) {
         return new ClusterLayout(
                 folder,
@@ -40,15 +86,49 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
     }
 
     /**
-     * Returns the named member.
+     * Returns the named member, which may have been removed.
      *
      * @throws NoSuchElementException if there is no such member
      */
     public MemberLayout member(String name) {
-        return members.stream()
+        return Stream.concat(members.stream(), removed.stream())
                 .filter(member -> member.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new NoSuchElementException("unknown member " + name));
+    }
+
+    public boolean isRemoved(String name) {
+        return removed.stream().anyMatch(member -> member.name().equals(name));
+    }
+
+    /** Throws if another client has removed the named member. */
+    public void requireNotRemoved(String name) throws ClusterException {
+        if (isRemoved(name)) {
+            throw new ClusterException(removalAdvice(name));
+        }
+    }
+
+    /** Says what the command line can do with a removed member. */
+    public String removalAdvice(String name) {
+        String cluster = String.valueOf(folder.getFileName());
+        return "%1$s was removed from the cluster: '%2$s %1$s' deletes its data, and '%3$s %1$s' adds it again"
+                .formatted(
+                        name,
+                        ClusterName.optionCommandLine("remove", cluster),
+                        ClusterName.optionCommandLine("wipe", cluster));
+    }
+
+    /** Returns the quorum if these members are running. An external voter counts only while it is known not to run. */
+    public Quorum quorum(List<String> running) {
+        int unstarted = (int) external.stream()
+                .filter(member -> member.isUnstarted() && !member.isLearner())
+                .count();
+        List<String> voters = members.stream()
+                .filter(member -> !member.isLearner())
+                .map(MemberLayout::name)
+                .toList();
+        long runningVoters = voters.stream().filter(running::contains).count();
+        return new Quorum(members.size() + unstarted, running.size(), runningVoters > (voters.size() + unstarted) / 2);
     }
 
     public LocalAccess access() {
@@ -83,7 +163,17 @@ public record ClusterLayout(Path folder, List<MemberLayout> members, ClusterSett
                 })
                 .map(member -> member.name() + "="
                         + (target.origin() == MemberLayout.Origin.INITIAL ? initialPeerUrl(member) : member.peerUrl()))
-                .collect(Collectors.joining(","));
+                .collect(Collectors.joining(",", "", externalPeers(target)));
+    }
+
+    /** A member must name all others when it joins. Later starts do not depend on what other clients have added. */
+    private String externalPeers(MemberLayout target) {
+        if (target.origin() == MemberLayout.Origin.INITIAL || Files.exists(target.dataDirectory())) {
+            return "";
+        }
+        return external.stream()
+                .flatMap(member -> member.peerUrls().stream().map(url -> "," + member.id() + "=" + url))
+                .collect(Collectors.joining());
     }
 
     /** Returns the peer URL for the member's first start. An initial member derives its ID from it, even after a move. */

@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cluster.spec;
 
 import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -218,6 +219,26 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
     public ClusterRecord without(String name) {
         return new ClusterRecord(
                 members.stream().filter(member -> !member.name().equals(name)).toList(), basePort, settings);
+    }
+
+    /** Returns a copy without the members that the cluster in this directory has removed. Reads files. */
+    public ClusterRecord withoutRemoved(Path folder) {
+        ClusterLayout layout = ClusterLayout.read(folder, this);
+        return new ClusterRecord(
+                members.stream()
+                        .filter(member -> !layout.isRemoved(member.name()))
+                        .toList(),
+                basePort,
+                settings);
+    }
+
+    /** Returns a copy in which those members come last, so that the first port is that of a current member. */
+    public ClusterRecord withRemovedLast(Path folder) {
+        ClusterRecord ordered = this;
+        for (MemberLayout member : ClusterLayout.read(folder, this).removed()) {
+            ordered = ordered.without(member.name()).with(entry(member.name()));
+        }
+        return ordered;
     }
 
     /** Returns the first unused name of etcd1, etcd2, and so on. */

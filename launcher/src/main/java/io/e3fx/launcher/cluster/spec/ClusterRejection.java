@@ -32,7 +32,10 @@ public record ClusterRejection(Reason reason, List<String> values) {
         BACKUP_INSIDE("%s is inside this cluster's directory: move it elsewhere first"),
         DISK_SPACE("the reset needs %s of free space in %s, but only %s is free: free disk space and try again; nothing"
                 + " was deleted"),
-        QUOTA_TOO_LOW("a quota of %s is too low for the %s of keys and history: the members would compact the history"),
+        QUOTA_TOO_LOW(
+                "a quota of %s is too low for the %s of keys and history: the members would compact the history; raise --memory or --quota-backend-bytes"),
+        QUOTA_UNCHECKED(
+                "a quota of %s may discard history, and only running members know its size: start the cluster with 'up --detach' and its current settings, then lower the quota"),
         LISTEN_ADDRESS("cannot listen on %s: %s; select another with --listen ADDRESS, or only loopback with --listen"
                 + " 127.0.0.1"),
         LISTEN_FLAG("--%s cannot be a member flag: each member needs its own value; to let containers and other"
@@ -44,6 +47,8 @@ public record ClusterRejection(Reason reason, List<String> values) {
         REMOVAL_UNFINISHED("a membership change for %1$s is incomplete: run 'remove %1$s' first"),
         OTHERS_UNRESPONSIVE("a member can join only while all others are ready; not ready: %s; 'start', 'resume',"
                 + " 'heal' or 'remove' them first"),
+        EXTERNAL_UNSTARTED(
+                "member %1$s was added by another client and has never started: start it, or run 'etcdctl member remove %1$s' first"),
         NO_MAJORITY("the remaining members would have no quorum: %s of %s ready"),
         NO_OTHER("no other member is ready"),
         UPGRADED("e3fx was upgraded or removed while it was running: restart the app or the command that runs this"

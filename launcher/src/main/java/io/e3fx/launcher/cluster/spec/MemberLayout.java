@@ -31,6 +31,10 @@ public record MemberLayout(
         return origin == Origin.LEARNER;
     }
 
+    MemberLayout promoted() {
+        return isLearner() ? new MemberLayout(name, ports, Origin.JOINED, dataDirectory, logFile, access) : this;
+    }
+
     public Endpoint endpoint() {
         return new Endpoint(url(ports.clientPort()));
     }

@@ -47,7 +47,7 @@ public record MemberMemory(long mebibytes) {
     }
 
     /**
-     * Returns the heap size that a member needs for a snapshot's data, plus 25% for growth.
+     * Returns the heap size that a member needs for a snapshot's data, plus 50%. Members compact their history once it fills three quarters of the quota.
      *
      * @param requested the heap size that the user chose, if any. It is returned as is, provided that the data fits.
      * @return empty if the default heap is large enough
@@ -57,7 +57,7 @@ public record MemberMemory(long mebibytes) {
             long dataBytes, Optional<MemberMemory> requested, int members, long machineBytes) throws ClusterException {
         long data = Math.ceilDiv(dataBytes, 1L << 20);
         long machine = machineBytes >> 20;
-        long wanted = Math.ceilDiv(heapFor(data * 5 / 4), 256) * 256;
+        long wanted = Math.ceilDiv(heapFor(data * 3 / 2), 256) * 256;
         String size = "the snapshot's keys and history need " + data + " MiB in each member";
         if (requested.isPresent()) {
             if (requested.get().mebibytes < heapFor(data)) {

@@ -1,7 +1,5 @@
 package io.e3fx.launcher.cluster.spec;
 
-import java.util.List;
-
 /**
  * The size of a cluster, and the number of its members that are running and not paused. Immutable.
  *
@@ -12,14 +10,6 @@ public record Quorum(int members, int running, boolean hasMajority) {
     /** Describes a cluster without learners. */
     public Quorum(int members, int running) {
         this(members, running, running > members / 2);
-    }
-
-    public static Quorum of(List<MemberLayout> members, List<MemberLayout> running) {
-        return new Quorum(members.size(), running.size(), countVoters(running) > countVoters(members) / 2);
-    }
-
-    private static long countVoters(List<MemberLayout> members) {
-        return members.stream().filter(member -> !member.isLearner()).count();
     }
 
     /** Describes the quorum for the user, in one line. */

@@ -149,48 +149,4 @@ public record SaveFileSize(long v2Bytes, long v3Bytes, long v2Keys, long v3Keys)
         in.skipOptional(() -> in.skipNumbers(2));
         in.skipNumbers(3);
     }
-
-    @FunctionalInterface
-    private interface Skip {
-        void run() throws IOException;
-    }
-
-    private record Fields(DataInputStream in) {
-        int tag() throws IOException {
-            return in.readUnsignedByte();
-        }
-
-        long number() throws IOException {
-            long value = 0;
-            for (int shift = 0; ; shift += 7) {
-                int next = tag();
-                value |= (next & 0x7fL) << shift;
-                if (next < 0x80) {
-                    return value;
-                }
-            }
-        }
-
-        void skipNumbers(int count) throws IOException {
-            for (int i = 0; i < count; i++) {
-                var _ = number();
-            }
-        }
-
-        void skipBytes() throws IOException {
-            in.skipNBytes(number());
-        }
-
-        void skipOptional(Skip element) throws IOException {
-            if (tag() != 0) {
-                element.run();
-            }
-        }
-
-        void skipList(Skip element) throws IOException {
-            for (long left = number(); left > 0; left--) {
-                element.run();
-            }
-        }
-    }
 }

@@ -136,7 +136,7 @@ class StoppedClusterTest {
         assertThat(run("status", "demo", "--json").out())
                 .startsWith(
                         "{\"name\":\"demo\",\"health\":\"stopped\",\"keptBy\":\"nobody\",\"ownerPid\":null,\"leader\":null,"
-                                + "\"raftTerm\":null,\"etcdIndex\":null,\"members\":[{\"name\":\"etcd1\",\"state\":\"stopped\",\"faults\":null,\"clientFaults\":null,\"clockShiftMillis\":null,\"lastWords\":null},")
+                                + "\"raftTerm\":null,\"etcdIndex\":null,\"members\":[{\"name\":\"etcd1\",\"state\":\"stopped\",\"isLearner\":false,\"faults\":null,\"clientFaults\":null,\"clockShiftMillis\":null,\"lastWords\":null},")
                 .hasLineCount(1);
         assertThat(run("ls", "--json").out())
                 .startsWith(

@@ -18,13 +18,13 @@ class MemberMemoryTest {
         long machine = 16_384 * MIB;
         Optional<MemberMemory> small = Optional.of(MemberMemory.parse("2g"));
 
-        assertThat(MemberMemory.requiredFor(400 * MIB, Optional.empty(), 3, machine))
+        assertThat(MemberMemory.requiredFor(380 * MIB, Optional.empty(), 3, machine))
                 .isEmpty();
         assertThat(MemberMemory.requiredFor(1000 * MIB, Optional.empty(), 3, machine))
-                .contains(new MemberMemory(4352));
+                .contains(new MemberMemory(5376));
         assertThat(MemberMemory.requiredFor(570 * MIB, small, 3, machine)).isEqualTo(small);
         assertThatThrownBy(() -> MemberMemory.requiredFor(572 * MIB, small, 3, machine))
-                .hasMessageContaining("use --memory 2560m");
+                .hasMessageContaining("use --memory 3g");
         assertThatThrownBy(() -> MemberMemory.requiredFor(4000 * MIB, Optional.empty(), 3, machine))
                 .hasMessageContaining("--members 1");
     }

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -168,7 +169,7 @@ class WorkspaceTest {
     @Test
     void toolsShortcutOpensAndClosesLastPane(FxRobot robot) throws Exception {
 
-        expect(() -> workspace.banners().isVisible());
+        expect(() -> workspace.cluster().lacksData());
         Drawer tools = panes().drawer();
         ToggleButton inside = new ToggleButton("inside");
         double divider = tools.divider();
@@ -190,11 +191,13 @@ class WorkspaceTest {
 
     @Test
     void treeKeepsUsableHeightWhenToolPaneIsOpen(FxRobot robot) throws Exception {
+        kit.cluster().members().getFirst().listenAt(UNREACHABLE.getFirst());
+        kit.clock().advance(Duration.ofSeconds(10));
         robot.interact(() -> {
             workspace.getScene().getWindow().setHeight(560);
             ((ToggleButton) workspace.lookup("#tool-requests")).fire();
         });
-        expect(() -> workspace.banners().isVisible());
+        expect(() -> workspace.cluster().statusProperty().get().isConnected());
         Drawer tools = panes().drawer();
         expect(() -> ((Region) workspace.lookup("#key-tree")).getHeight() > 140);
         expect(() -> tools.getCenter().getBoundsInParent().getMaxY()

@@ -235,7 +235,7 @@ final class OutageView {
         String addresses = cluster.session().access().endpoints().stream()
                 .map(String::valueOf)
                 .collect(Collectors.joining(", "));
-        return texts.get("stale.tried", addresses) + "\n" + message;
+        return texts.join(texts.get("stale.tried", addresses), message);
     }
 
     private void retry() {

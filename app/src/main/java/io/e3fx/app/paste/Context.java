@@ -61,9 +61,10 @@ final class Context {
     /** Returns a variable's value, or null if it counts as unset. */
     @Nullable
     Word value(String name) {
+        Word value = variables.get(name);
         boolean mayBeSet = !name.equals("IFS")
                 && (hasUnknownVariables || PRESET.matcher(name).matches());
-        return variables.getOrDefault(name, mayBeSet ? Word.unknown("$" + name) : null);
+        return value == null && mayBeSet ? Word.unknown("$" + name) : value;
     }
 
     void forget(String name) {

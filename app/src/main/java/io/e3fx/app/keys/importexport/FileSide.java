@@ -224,7 +224,8 @@ final class FileSide implements ComparisonSide {
         Nodes.show(format, true);
         if (failure.fault() == InvalidFileException.Fault.DOCUMENTS) {
             options.offer(true, true);
-        } else if (failure.fault() != InvalidFileException.Fault.UNKNOWN_TEXT) {
+        } else if (failure.fault() != InvalidFileException.Fault.UNKNOWN_TEXT
+                && failure.fault() != InvalidFileException.Fault.GET_OUTPUT) {
             options.offerForFormat();
         }
         if (failure.fault() == InvalidFileException.Fault.DUPLICATE_KEY) {

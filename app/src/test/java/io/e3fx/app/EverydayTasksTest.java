@@ -220,6 +220,24 @@ class EverydayTasksTest extends EditorWindow {
     }
 
     @Test
+    void v2DirectoryShowsItsStoredIndexAfterSetTtl() {
+        String created = cluster.http("PUT", "/v2/keys/jobs?dir=true", "");
+        String index = created.replaceAll("(?s).*\"modifiedIndex\":(\\d+).*", "$1");
+        openPage(ApiVersion.V2);
+        search("/jobs");
+        driver.press(KeyCode.ENTER);
+        driver.expect("the directory", () -> driver.shows("This directory is empty"));
+
+        driver.choose(AppCommand.TTL);
+        typeInto("#ttl-dialog-time", "5 min");
+        driver.click("#dialog-action");
+
+        driver.expect("the TTL", () -> driver.isUsable("#ttl-remove"));
+        assertThat(driver.robot().lookup("#modified-index").queryLabeled().getText())
+                .isEqualTo(index);
+    }
+
+    @Test
     void setsATtlAndRemovesIt() {
         put("/app/flag", "on");
         connect();

@@ -228,6 +228,18 @@ class LocalFaultsTest extends KitWindow {
     }
 
     @Test
+    void makeLeaderAsksOnProduction() {
+        driver.choose(AppCommand.PRODUCTION);
+        driver.open("overview");
+        driver.advance(Duration.ofSeconds(2));
+        driver.click("#menu-m2");
+        driver.click("#LEAD-m2");
+
+        driver.expect("the question", () -> driver.shows("Confirm a change in production"));
+        assertThat(driver.shows("m2: Make leader")).isTrue();
+    }
+
+    @Test
     void clientFaultAsksOnProduction() {
         driver.choose(AppCommand.PRODUCTION);
         driver.open("experiments");

@@ -165,6 +165,13 @@ public final class LocalMembers implements MemberActions {
     }
 
     @Override
+    public boolean isLearner(String member) {
+        return state().member(member)
+                .filter(observed -> observed.member().isLearner())
+                .isPresent();
+    }
+
+    @Override
     public Optional<String> failure(String member) {
         return state().member(member).flatMap(texts::failure);
     }

@@ -69,9 +69,11 @@ record Thresholds(String member, MetricsWindow window) {
 
     Stream<Finding.Slow> checkLink(ObservedMember peer) {
         String link = Stream.of(member, peer.name()).sorted().collect(Collectors.joining(" \u2194 "));
+        // No commit waits for a learner, whose first round trips include its start.
+        Severity severity = peer.isLearner() ? Severity.INFO : Severity.WARNING;
         return window.roundTripMillis(peer.id()).stream()
                 .filter(millis -> millis > ROUND_TRIP_ALERT_MILLIS)
-                .mapToObj(millis -> new Finding.Slow(Signal.ROUND_TRIP, List.of(link), millis, Severity.WARNING));
+                .mapToObj(millis -> new Finding.Slow(Signal.ROUND_TRIP, List.of(link), millis, severity));
     }
 
     private boolean exceeds(Signal signal, double quantile, double millis) {

@@ -36,6 +36,11 @@ public interface MemberActions {
         return Optional.empty();
     }
 
+    /** Whether the member is a local learner, which the v2 API does not report. */
+    default boolean isLearner(String member) {
+        return false;
+    }
+
     /** Says how to log in to a local cluster whose stored password is wrong or missing. Does not block. */
     default Optional<String> loginAdvice(ConnectionSettings rejected) {
         return Optional.empty();

@@ -169,7 +169,11 @@ public final class MembersViewModel {
         downtime.set(actions.downtime());
         faults.set(actions.faults().stream().filter(InjectedFault::hasDuration).toList());
         ObservedCluster newest = new ObservedCluster(
-                        seen.members().stream().map(this::withLocalName).toList(), seen.failure())
+                        seen.members().stream()
+                                .map(this::withLocalName)
+                                .map(member -> actions.isLearner(member.name()) ? member.asLearner() : member)
+                                .toList(),
+                        seen.failure())
                 .withPartitioned(faults.get().stream()
                         .filter(InjectedFault::isolates)
                         .map(InjectedFault::member)

@@ -20,7 +20,6 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.WriteOutcome;
-import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
@@ -355,8 +354,10 @@ final class EditTransitions {
         }
         return switch (state) {
             // A v2 directory keeps its index when its TTL changes.
-            case Viewing(DirectoryNode shown, var _)
-            when node instanceof DirectoryNode && node.modRevision() == shown.modRevision() -> new Viewing(node);
+            case Viewing viewing
+            when !(node instanceof KeyRow)
+                    && !(viewing.node() instanceof KeyRow)
+                    && node.modRevision() == viewing.node().modRevision() -> new Viewing(node);
             case Viewing viewing -> node.modRevision() > viewing.node().modRevision() ? new Viewing(node) : state;
             case Gone _, Unreadable _ -> new Viewing(node);
             case Editing editing

@@ -140,6 +140,20 @@ class ObservationsTest {
     }
 
     @Test
+    void slowLinkToALearnerIsNoWarning() {
+        String metric = "etcd_network_peer_round_trip_time_seconds";
+        ObservedMember learner = member("b", FOLLOWER, 9).asLearner();
+        metrics.put("a", "%1$s_sum{To=\"id_b\"} 0\n%1$s_count{To=\"id_b\"} 0\n".formatted(metric));
+        poll(member("a", LEADER, 9), learner);
+        now = now.plusSeconds(10);
+        metrics.put("a", "%1$s_sum{To=\"id_b\"} 2\n%1$s_count{To=\"id_b\"} 4\n".formatted(metric));
+
+        assertThat(poll(member("a", LEADER, 9), learner))
+                .hasAtLeastOneElementOfType(Finding.Slow.class)
+                .allMatch(finding -> finding.severity() == Severity.INFO);
+    }
+
+    @Test
     void reportsTwoLeadersInOneTerm() {
         assertThat(poll(member("a", LEADER, 9), member("b", LEADER, 9)))
                 .containsExactly(new Finding.SeveralLeaders(List.of("a", "b")));

@@ -31,6 +31,7 @@ class MembersViewModelTest {
 
         List<MembersViewModel.Card> cards = model.cardsProperty().get();
         assertThat(cards).extracting(card -> card.member().name()).containsExactly("etcd3", "f2");
+        assertThat(cards).extracting(card -> card.member().isLearner()).containsExactly(true, false);
         assertThat(MemberCommand.possible(cards.getFirst().process(), ObservedState.UNSTARTED, false))
                 .contains(MemberCommand.START);
         assertThat(model.knownCauses()).containsOnlyKeys("etcd3");
@@ -57,6 +58,11 @@ class MembersViewModelTest {
         @Override
         public Optional<String> memberAt(URI peerUrl) {
             return Optional.of("etcd3").filter(_ -> peerUrl.equals(LOCAL_PEER));
+        }
+
+        @Override
+        public boolean isLearner(String member) {
+            return member.equals("etcd3");
         }
 
         @Override

@@ -105,20 +105,25 @@ public record ObservedMember(
     }
 
     public ObservedMember named(String other) {
-        return with(other, observedState, published);
+        return with(other, observedState, isLearner, published);
+    }
+
+    public ObservedMember asLearner() {
+        return with(name, observedState, true, published);
     }
 
     ObservedMember with(ObservedState other) {
-        return with(name, other, published);
+        return with(name, other, isLearner, published);
     }
 
     ObservedMember with(PublishedStatus metrics) {
-        return with(name, observedState, Optional.of(metrics));
+        return with(name, observedState, isLearner, Optional.of(metrics));
     }
 
-    private ObservedMember with(String otherName, ObservedState other, Optional<PublishedStatus> metrics) {
+    private ObservedMember with(
+            String otherName, ObservedState other, boolean learner, Optional<PublishedStatus> metrics) {
         return new ObservedMember(
-                id, otherName, clientUrl, other, raftTerm, raftIndex, etcdIndex, latency, downSince, isLearner, status,
+                id, otherName, clientUrl, other, raftTerm, raftIndex, etcdIndex, latency, downSince, learner, status,
                 route, metrics);
     }
 

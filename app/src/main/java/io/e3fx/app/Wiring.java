@@ -20,6 +20,7 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Gtk;
 import io.e3fx.app.ui.PointerGrabs;
 import io.e3fx.app.ui.Popups;
+import io.e3fx.app.ui.RepeatedInput;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
@@ -74,6 +75,7 @@ public final class Wiring {
             BiFunction<Path, ClusterTexts, ClusterControl> controls) {
         executor = environment.scheduler().executor("background");
         Background background = new Background(executor, mailbox);
+        subscriptions.add(new RepeatedInput(environment.scheduler())::close);
         Texts texts = Texts.load();
         ValueChoices choices = new ValueChoices();
         choices.wrapsProperty().set(settings.wrapping() == Settings.Wrapping.ON);

@@ -116,12 +116,7 @@ abstract class Driver {
     /** Opens the view with the given ID. It can be a page, a tool pane, or a section of the Cluster page. */
     void open(String id) {
         require("a cluster is shown", this::hasWorkspace);
-        robot.interact(() -> {
-            ToolPanes panes = (ToolPanes) workspace().getCenter();
-            panes.open(id);
-            panes.applyCss();
-            panes.layout();
-        });
+        robot.interact(() -> ((ToolPanes) workspace().getCenter()).open(id));
     }
 
     /** Shows this keyspace in the selected tab. */

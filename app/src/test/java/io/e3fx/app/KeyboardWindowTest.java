@@ -174,7 +174,6 @@ class KeyboardWindowTest extends EditorWindow {
 
     private Paint cursorFill() {
         return FxExtension.onFx(() -> {
-            node("#search-results").applyCss();
             Region row = (Region) node("#search-results").queryAccessibleAttribute(AccessibleAttribute.FOCUS_ITEM);
             return row.getBackground().getFills().getLast().getFill();
         });

@@ -71,8 +71,6 @@ public final class LayoutCheck {
     }
 
     private void checkScene(Scene scene) {
-        scene.getRoot().applyCss();
-        scene.getRoot().layout();
         walk(scene.getRoot());
     }
 

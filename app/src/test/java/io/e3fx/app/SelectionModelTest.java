@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.SelectedKeys;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Hand;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.Hold;
@@ -25,12 +26,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
-import javafx.event.EventType;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.ListCell;
-import javafx.scene.input.MouseButton;
-import javafx.scene.input.MouseEvent;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +49,9 @@ class SelectionModelTest extends KitWindow {
         CLICK,
         CLICK_TABLE,
         CTRL_CLICK,
+        CLICK_DURING_WRITE,
         CANCELLED_DRAG,
+        OTHER_PAGE,
         SHOW_ONLY,
         SEARCH,
         SORT,
@@ -72,6 +72,7 @@ class SelectionModelTest extends KitWindow {
     private final KitKeys other = new KitKeys(kit, ApiVersion.V3);
     private Optional<Hold> task = Optional.empty();
     private int nextCopy = 50;
+    private int nextAbove = 9;
     private int dialogCount;
 
     @ParameterizedTest
@@ -102,8 +103,13 @@ class SelectionModelTest extends KitWindow {
             case CLICK -> click(ROWS, false);
             case CLICK_TABLE -> click(".child-row", false);
             case CTRL_CLICK -> click(ROWS, true);
+            case CLICK_DURING_WRITE -> clickDuringWrite();
             case CANCELLED_DRAG ->
-                send(".key-cell", false, List.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_DRAGGED));
+                press(".key-cell", false).ifPresent(hand -> driver.robot().interact(hand::cancel));
+            case OTHER_PAGE -> {
+                driver.click(random.nextBoolean() ? "#page-cluster" : "#page-storage");
+                driver.click("#page-keys");
+            }
             case SHOW_ONLY -> driver.robot().interact(() -> driver.workspace().run(AppCommand.SHOW_ONLY));
             case SEARCH -> {
                 if (isSearching()) {
@@ -233,8 +239,6 @@ class SelectionModelTest extends KitWindow {
         driver.choose(command);
         Stage dialog = driver.dialogs().getFirst();
         String text = FxExtension.onFx(() -> {
-            dialog.getScene().getRoot().applyCss();
-            dialog.getScene().getRoot().layout();
             return dialog.getScene().getRoot().lookupAll("*").stream()
                     .map(node -> node instanceof Text drawn ? drawn.getText() : "")
                     .collect(Collectors.joining(" "));
@@ -246,40 +250,33 @@ class SelectionModelTest extends KitWindow {
     }
 
     private void click(String query, boolean isToggle) {
-        send(query, isToggle, List.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED, MouseEvent.MOUSE_CLICKED));
+        press(query, isToggle).ifPresent(hand -> driver.robot().interact(hand::release));
     }
 
-    private void send(String query, boolean isToggle, List<EventType<MouseEvent>> types) {
-        pick(shown(query).stream().filter(row -> !name(row).isEmpty()).toList()).ifPresent(row -> {
-            trace.add(name(row));
-            chosen.add(name(row));
-            // Events are fired, because the robot's clicks on one row would become double clicks, depending on real
-            // time.
-            driver.robot().interact(() -> {
-                Point2D at = row.localToScene(100, 10);
-                for (var type : types) {
-                    row.fireEvent(new MouseEvent(
-                            type,
-                            at.getX(),
-                            at.getY(),
-                            0,
-                            0,
-                            MouseButton.PRIMARY,
-                            1,
-                            false,
-                            isToggle,
-                            false,
-                            isToggle,
-                            true,
-                            false,
-                            false,
-                            false,
-                            false,
-                            true,
-                            null));
-                }
-            });
+    /** Another client adds a key above the pressed row. */
+    private void clickDuringWrite() {
+        press(".key-cell, .child-row", false).ifPresent(hand -> {
+            String pressed = trace.getLast();
+            for (String directory : List.of("/dir0", "/dir1")) {
+                other.put(directory + "/key0" + nextAbove--, "v");
+            }
+            driver.advance(Duration.ofMillis(120));
+            driver.robot().interact(hand::release);
+            assertThat(targets()).as("the click after %s", trace).containsExactly(pressed);
         });
+    }
+
+    private Optional<Hand> press(String query, boolean isToggle) {
+        return pick(shown(query).stream().filter(row -> !name(row).isEmpty()).toList())
+                .map(row -> {
+                    trace.add(name(row));
+                    chosen.add(name(row));
+                    Point2D place = FxExtension.onFx(() -> row.localToScreen(100, 10));
+                    driver.robot().interact(() -> Hand.approach(place));
+                    Hand hand = FxExtension.onFx(() -> Hand.press(place, isToggle));
+                    driver.settle();
+                    return hand;
+                });
     }
 
     private Optional<Node> pick(List<Node> rows) {
@@ -288,8 +285,6 @@ class SelectionModelTest extends KitWindow {
 
     private List<Node> shown(String query) {
         return FxExtension.onFx(() -> {
-            driver.workspace().getScene().getRoot().applyCss();
-            driver.workspace().getScene().getRoot().layout();
             return Stream.of(query.split(", "))
                     .flatMap(part -> driver.workspace().lookupAll(part).stream()
                             .filter(Driver::isShown)

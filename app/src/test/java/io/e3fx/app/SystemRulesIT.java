@@ -42,7 +42,9 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 class SystemRulesIT {
 
     private static final String TESTS = System.getProperty(
-            "e3fx.rules.tests", "SystemHabitsTest,EverydayTasksTest,KeyboardWindowTest,SafeDefaultsWindowTest");
+            "e3fx.rules.tests",
+            "SystemHabitsTest,EverydayTasksTest,KeyboardWindowTest,SafeDefaultsWindowTest,"
+                    + "ConflictWindowTest,TwoAtOnceTasksTest,HandInputTest");
     private static final int MAX_MINUTES = 15;
     private static final int MAX_STACK_FRAMES = 12;
 

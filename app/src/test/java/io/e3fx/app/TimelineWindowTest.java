@@ -253,8 +253,6 @@ class TimelineWindowTest extends KitWindow {
 
     private List<Double> columnWidths() {
         return FxExtension.onFx(() -> {
-            driver.workspace().applyCss();
-            driver.workspace().layout();
             return driver.robot().lookup("#members-table").queryTableView().getVisibleLeafColumns().stream()
                     .map(TableColumn::getWidth)
                     .toList();

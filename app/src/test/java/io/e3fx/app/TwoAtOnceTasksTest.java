@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Hand;
 import io.e3fx.client.ApiVersion;
 import java.time.Duration;
 import java.util.List;
 import javafx.geometry.Point2D;
-import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.MouseButton;
-import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.Test;
 
 /** Everyday tasks that involve several keys or versions: comparing them, saving them, and seeing their order. */
@@ -195,33 +193,12 @@ class TwoAtOnceTasksTest extends EditorWindow {
                         .queryLabeled()));
     }
 
-    /** The headless robot clicks without modifiers. */
     private void shortcutClick(String text) {
-        driver.robot().interact(() -> {
-            Node row = driver.label(text);
-            Point2D at = row.localToScene(5, 5);
-            for (var type : List.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED)) {
-                row.fireEvent(new MouseEvent(
-                        type,
-                        at.getX(),
-                        at.getY(),
-                        0,
-                        0,
-                        MouseButton.PRIMARY,
-                        1,
-                        false,
-                        true,
-                        false,
-                        true,
-                        true,
-                        false,
-                        false,
-                        false,
-                        false,
-                        true,
-                        null));
-            }
-        });
+        Point2D place = FxExtension.onFx(() -> driver.label(text).localToScreen(5, 5));
+        driver.robot().interact(() -> Hand.approach(place));
+        Hand hand = FxExtension.onFx(() -> Hand.press(place, true));
+        driver.settle();
+        driver.robot().interact(hand::release);
     }
 
     private static void assertFits() {

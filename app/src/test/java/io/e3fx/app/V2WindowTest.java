@@ -338,7 +338,6 @@ class V2WindowTest extends KitWindow {
         driver.expect("shown", () -> driver.isUsable("#edit"));
         Node root = wiring.window().window().getScene().getRoot();
         driver.robot().interact(() -> {
-            root.applyCss();
             for (Node node : root.lookupAll(".button")) {
                 ButtonBase button = (ButtonBase) node;
                 boolean hasName = !button.getText().isEmpty() || button.getAccessibleText() != null;

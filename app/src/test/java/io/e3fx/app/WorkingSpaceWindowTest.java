@@ -80,8 +80,6 @@ class WorkingSpaceWindowTest extends KitWindow {
         Label name = (Label) row.lookup(".key-name");
 
         driver.robot().interact(() -> {
-            row.applyCss();
-            row.layout();
             assertThat(badge.isVisible()).isTrue();
             for (double width = row.getWidth(); badge.isVisible(); width--) {
                 assertThat(name.getWidth()).isGreaterThanOrEqualTo(name.prefWidth(-1));

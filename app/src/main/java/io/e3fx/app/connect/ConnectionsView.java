@@ -205,7 +205,6 @@ public final class ConnectionsView extends VBox {
         Button open = Nodes.button(texts.get("welcome.open"), () -> actions.open(connection));
         open.setAccessibleText(texts.get("connection.open", name, addresses));
         open.setTooltip(new Tooltip(open.getAccessibleText()));
-        Nodes.ignoreDoubleClicks(open);
         return open;
     }
 

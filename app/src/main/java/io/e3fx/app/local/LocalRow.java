@@ -112,7 +112,6 @@ public final class LocalRow extends VBox implements AutoCloseable {
         closeButton = button("close", "local.forget", model::dismissFailure, Styles.FLAT);
         move = button("move", "local.move", () -> actions.move(model), Styles.SMALL);
         sharedAddress = button("address", "share.address", () -> actions.showSharedAddress(model), Styles.SMALL);
-        List.of(cancel, stop).forEach(Nodes::ignoreDoubleClicks);
         row.setButtons(List.of(start, open), List.of(stop, cancel, closeButton));
 
         terminal = item("terminal", "menu.terminal", actions::showTerminalCommands);

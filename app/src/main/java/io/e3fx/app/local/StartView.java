@@ -65,7 +65,6 @@ public final class StartView extends StackPane {
     private Button button(String id, String textKey, Runnable action, String... styleClasses) {
         Button button = Nodes.button(texts.get(textKey), action, styleClasses);
         button.setId(id);
-        Nodes.ignoreDoubleClicks(button);
         return Nodes.unshrinkable(button);
     }
 

@@ -6,6 +6,7 @@ import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RowClicks;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
@@ -65,6 +66,7 @@ final class CommandPalette extends VBox {
         list.setFocusTraversable(false);
         list.setPlaceholder(Nodes.label(texts.get("palette.none"), "remark"));
         list.setCellFactory(_ -> new Line());
+        RowClicks.<PaletteEntry>install(list, RowClicks::item, (entry, _) -> run(entry));
         getChildren().setAll(query, list);
         StackPane.setAlignment(this, Pos.TOP_CENTER);
         Nodes.show(this, false);
@@ -189,7 +191,6 @@ final class CommandPalette extends VBox {
             setPrefWidth(0);
             menu.setPrefWidth(0);
             menu.setMaxWidth(Double.MAX_VALUE);
-            setOnMouseClicked(_ -> run(getItem()));
         }
 
         @Override

@@ -161,6 +161,7 @@ public record Controls(Texts texts, String feature) {
     /** Creates a list. On each update a cell is cleared, and {@code render} then fills it if it has an item. */
     public <T> ListView<T> list(String name, BiConsumer<Labeled, T> render) {
         ListView<T> list = named(name, new ListView<>());
+        RowClicks.install(list, RowClicks::item, (_, _) -> {});
         list.setCellFactory(_ -> new ListCell<>() {
             @Override
             protected void updateItem(T item, boolean isEmpty) {

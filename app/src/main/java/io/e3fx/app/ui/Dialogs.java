@@ -46,6 +46,7 @@ public final class Dialogs {
                         WindowEvent.WINDOW_HIDDEN,
                         _ -> Gtk.ifRunning().map(QueuedKeys::new).ifPresent(QueuedKeys::passToOwner));
         SystemInput.install(dialog.getDialogPane().getScene());
+        Screens.restoreAfterMaximizing((Stage) dialog.getDialogPane().getScene().getWindow());
         dialog.setOnShown(_ -> dialog.getDialogPane().requestLayout());
         dialog.getDialogPane().addEventFilter(KeyEvent.KEY_PRESSED, press -> {
             if (press.getCode() == KeyCode.ESCAPE && swallowsEscape(press.getTarget())) {

@@ -2,6 +2,7 @@ package io.e3fx.app.ui;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import javafx.beans.property.Property;
 import javafx.beans.property.ReadOnlyDoubleProperty;
@@ -162,6 +163,14 @@ public abstract class LineFlow<C extends Region> extends Region {
 
     public final List<C> cells() {
         return cells.stream().filter(Region::isVisible).toList();
+    }
+
+    /** The cell at a mouse event's position. */
+    public final Optional<C> cellAt(MouseEvent event) {
+        return cells().stream()
+                .filter(cell ->
+                        cell.getLayoutBounds().contains(cell.sceneToLocal(event.getSceneX(), event.getSceneY())))
+                .findFirst();
     }
 
     /** The visible cells; none while the list or one of its ancestors is hidden. */

@@ -87,10 +87,7 @@ public final class Nodes {
         return button;
     }
 
-    /**
-     * Makes a button ignore the second click of a double-click, because the first click may have been aimed at a
-     * control that the button replaced.
-     */
+    /** Makes a double click run the button once. Use it for a button that changes the cluster and then stays in place. */
     public static void ignoreDoubleClicks(Button button) {
         button.addEventFilter(MouseEvent.MOUSE_PRESSED, press -> {
             if (press.getClickCount() > 1) {

@@ -35,6 +35,7 @@ public final class PopoverButton extends Button {
             popover = new Popup();
             popover.getContent().add(content);
             popover.setAutoHide(true);
+            SystemInput.install(popover.getScene());
             popover.setAnchorLocation(
                     side == VPos.TOP ? AnchorLocation.WINDOW_BOTTOM_RIGHT : AnchorLocation.WINDOW_TOP_RIGHT);
             sceneProperty().subscribe((_, _) -> close());

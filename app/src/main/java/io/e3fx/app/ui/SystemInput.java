@@ -18,7 +18,7 @@ import javafx.scene.input.MouseEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Corrects JavaFX's keyboard and mouse rules of macOS and Windows before any filter or control receives an event.
+ * Corrects JavaFX's keyboard and mouse rules of macOS and Windows before a control receives an event.
  * Confined to the FX thread.
  *
  * <ul>
@@ -58,19 +58,24 @@ public final class SystemInput implements EventDispatcher {
     @Override
     public @Nullable Event dispatchEvent(Event event, EventDispatchChain tail) {
         if (Shortcuts.IS_MAC) {
-            return standard.dispatchEvent(forMac(event), tail);
+            // The end of the chain comes after all filters, so they see Enter as on the other systems.
+            return standard.dispatchEvent(withContextClick(event), tail.append((last, _) -> withEnterAsSpace(last)));
         }
         followAlt(event);
         return standard.dispatchEvent(event, tail);
     }
 
-    private Event forMac(Event event) {
+    private Event withContextClick(Event event) {
         if (event instanceof MouseEvent mouse && mouse.getButton() == MouseButton.PRIMARY) {
             if (mouse.getEventType().equals(MouseEvent.MOUSE_PRESSED)) {
                 isContextClick = mouse.isControlDown();
             }
             return isContextClick ? asSecondary(mouse) : mouse;
         }
+        return event;
+    }
+
+    private Event withEnterAsSpace(Event event) {
         if (event instanceof KeyEvent key && ENTER.match(key) && isButton(key.getTarget())) {
             boolean hasDefaultButton = scene.getAccelerators().containsKey(ENTER);
             return hasDefaultButton

@@ -20,13 +20,14 @@ import javafx.scene.control.Control;
 import javafx.scene.control.IndexedCell;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.OverrunStyle;
+import javafx.scene.control.ProgressBar;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
-import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.control.Tooltip;
 import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.MouseEvent;
 
 /** A read-only table that keeps its selection when its rows are replaced. Created by {@link Controls#table}. */
 public final class Table<T> extends TableView<T> {
@@ -46,6 +47,8 @@ public final class Table<T> extends TableView<T> {
     private final IntegerProperty redraws = new SimpleIntegerProperty();
     private final Map<TableColumn<T, ?>, Comparator<T>> orders = new HashMap<>();
     private Function<T, ?> identity = row -> row;
+    private Consumer<T> onClick = _ -> {};
+    private Consumer<T> onDoubleClick = _ -> {};
     private boolean isReplacing;
 
     Table(Controls ui) {
@@ -54,6 +57,7 @@ public final class Table<T> extends TableView<T> {
         setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         setMinHeight(0);
         setPlaceholder(empty);
+        RowClicks.install(this, event -> RowClicks.<T>item(event).map(identity), this::clicked);
         getSelectionModel().selectedItemProperty().subscribe(row -> {
             if (!isReplacing) {
                 selected.set(Optional.ofNullable(row));
@@ -103,6 +107,10 @@ public final class Table<T> extends TableView<T> {
                 setGraphic(null);
                 if (!isEmpty) {
                     decorate.accept(this, getItems().get(getIndex()));
+                }
+                if (getGraphic() instanceof ProgressBar bar) {
+                    // It would consume the press that selects its row.
+                    bar.setMouseTransparent(true);
                 }
             }
         });
@@ -176,12 +184,17 @@ public final class Table<T> extends TableView<T> {
     /** Sets the action of Enter and of a click on a row. */
     public Table<T> onOpen(Consumer<T> open) {
         Nodes.onKey(this, KeyCode.ENTER, () -> selected().ifPresent(open));
-        setRowFactory(_ -> {
-            TableRow<T> row = new TableRow<>();
-            row.setOnMouseClicked(_ -> Optional.ofNullable(row.getItem()).ifPresent(open));
-            return row;
-        });
+        onClick = open;
         return this;
+    }
+
+    public Table<T> onDoubleClick(Consumer<T> action) {
+        onDoubleClick = action;
+        return this;
+    }
+
+    private void clicked(Object id, MouseEvent click) {
+        find(id).ifPresent(click.getClickCount() == 2 ? onDoubleClick : onClick);
     }
 
     /** What the table shows while it has no rows. */

@@ -303,8 +303,6 @@ class LocalRowTest implements LocalRow.Actions {
 
     private Bounds bounds(String id) {
         return FxExtension.onFx(() -> {
-            row.applyCss();
-            row.layout();
             Node button = row.lookup(id);
             return button.localToScene(button.getLayoutBounds());
         });

@@ -88,10 +88,6 @@ class ToolPanesTest {
     }
 
     private double height() {
-        return FxExtension.onFx(() -> {
-            page.applyCss();
-            page.layout();
-            return content.getHeight();
-        });
+        return FxExtension.onFx(content::getHeight);
     }
 }

@@ -8,6 +8,7 @@ import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;
 import javafx.scene.control.ButtonType;
 import javafx.scene.control.Dialog;
+import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +43,21 @@ class FittedDialogPaneTest {
             assertThat(window.getMinWidth()).isLessThan(screen.getWidth());
             assertThat(window.getMinHeight()).isLessThan(screen.getHeight());
         });
+    }
+
+    @Test
+    void dialogRegainsItsSizeAfterItWasMaximized(FxRobot robot) {
+        Dialog<ButtonType> dialog = FxExtension.onFx(() -> Dialogs.create(owner, "Small", new Label("Some text")));
+        robot.interact(dialog::show);
+        Stage window = (Stage) dialog.getDialogPane().getScene().getWindow();
+        double width = window.getWidth();
+
+        // GTK reports the new size first.
+        robot.interact(() -> window.setWidth(Screens.boundsOf(window).getWidth()));
+        robot.interact(() -> window.setMaximized(true));
+        robot.interact(() -> window.setMaximized(false));
+
+        assertThat(window.getWidth()).isEqualTo(width);
     }
 
     @Test

@@ -20,7 +20,6 @@ import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
-import javafx.scene.robot.Robot;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +33,6 @@ import org.testfx.api.FxRobot;
 import org.testfx.api.FxToolkit;
 import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
-import org.testfx.robot.BaseRobot;
 import org.testfx.robot.Motion;
 import org.testfx.service.query.NodeQuery;
 import org.testfx.service.query.PointQuery;
@@ -60,12 +58,6 @@ public final class FxExtension extends ApplicationExtension implements Execution
     private static final int FLUSH_ROUNDS = 3;
 
     /**
-     * How many pixels the pointer is moved aside before a click, so that consecutive clicks do not count as a double
-     * click. The headless platform tolerates 20.
-     */
-    private static final int CLICK_DISTANCE = 22;
-
-    /**
      * Whether the tests run without a display. Input is then delivered synchronously, so TestFX's pauses after each
      * event are unnecessary.
      */
@@ -76,7 +68,10 @@ public final class FxExtension extends ApplicationExtension implements Execution
 
     private Runnable settle = FxExtension::flush;
 
-    /** Runs all that is queued on the FX thread, including CSS and layout, and rethrows its uncaught exceptions. */
+    /**
+     * Runs all that is queued on the FX thread, including CSS and layout, and rethrows its uncaught exceptions. Fails if
+     * there are {@link StaleStyles}.
+     */
     public static void flush() {
         if (Platform.isFxApplicationThread()) {
             return;
@@ -94,6 +89,9 @@ public final class FxExtension extends ApplicationExtension implements Execution
             try {
                 rethrowUncaught();
                 Toolkit.getToolkit().firePulse();
+                if (rounds == 1) {
+                    StaleStyles.check();
+                }
             } catch (RuntimeException | Error failure) {
                 done.completeExceptionally(failure);
                 return;
@@ -306,28 +304,32 @@ public final class FxExtension extends ApplicationExtension implements Execution
         List<KeyCode> keys = Stream.of(combination)
                 .map(key -> key == KeyCode.SHORTCUT ? shortcut : key)
                 .toList();
-        interact(() -> keys.forEach(new Robot()::keyPress));
-        return interact(() -> keys.reversed().forEach(new Robot()::keyRelease));
+        interact(() -> keys.forEach(Hand.robot()::keyPress));
+        return interact(() -> keys.reversed().forEach(Hand.robot()::keyRelease));
     }
 
-    /**
-     * Clicks at the point. First moves the pointer away and back, so that this click and the previous one never count
-     * as a double click.
-     */
+    /** Clicks as a hand does: the app runs while the button is down, and the pointer slips meanwhile. */
     private FxRobot click(PointQuery place, int count, MouseButton... buttons) {
-        MouseButton[] pressed = buttons.length == 0 ? new MouseButton[] {MouseButton.PRIMARY} : buttons;
-        BaseRobot mouse = robotContext().getBaseRobot();
         interact(() -> {
-            mouse.moveMouse(place.query().subtract(CLICK_DISTANCE, 0));
-            mouse.moveMouse(place.query());
+            // TestFX keeps its own position of the pointer, from which later moves start.
+            robotContext().getBaseRobot().moveMouse(place.query());
+            Hand.approach(place.query());
         });
-        return interact(() -> {
-            mouse.moveMouse(place.query());
-            for (int click = 0; click < count; click++) {
-                List.of(pressed).forEach(mouse::pressMouse);
-                List.of(pressed).forEach(mouse::releaseMouse);
-            }
-        });
+        if (buttons.length > 0 && buttons[0] != MouseButton.PRIMARY) {
+            interact(() -> {
+                Hand.robot().mouseMove(place.query());
+                Hand.robot().mousePress(buttons);
+            });
+            return interact(() -> Hand.robot().mouseRelease(buttons));
+        }
+        Point2D point = onFx(place::query);
+        for (int click = 0; click < count; click++) {
+            boolean isFirst = click == 0;
+            Hand hand = onFx(() -> isFirst ? Hand.press(point) : Hand.pressAgain(point));
+            settle.run();
+            interact(hand::release);
+        }
+        return this;
     }
 
     /**
@@ -342,13 +344,13 @@ public final class FxExtension extends ApplicationExtension implements Execution
             }
         }
         Point2D place = point(node).query();
-        Robot mouse = new Robot();
-        mouse.mouseMove(place.subtract(CLICK_DISTANCE, 0));
-        mouse.mouseMove(place);
+        Hand.approach(place);
         if (!target.isHover()) {
             return false;
         }
-        mouse.mouseClick(MouseButton.PRIMARY);
+        Hand hand = Hand.press(place);
+        Toolkit.getToolkit().firePulse();
+        hand.release();
         return true;
     }
 

@@ -157,6 +157,7 @@ final class LeasesView extends BorderPane {
         Label problem = ui.label("problem", "field-problem", "page-note");
         TextField ttlField = ui.input("time", page.text("ttl.prompt"), Styles.SMALL);
         Button grant = ui.button("grant", Icon.ADD, () -> grant(ttlField, problem), Styles.ACCENT);
+        Nodes.ignoreDoubleClicks(grant);
         Nodes.onKey(ttlField, KeyCode.ENTER, grant::fire);
         ttlField.setPrefColumnCount(10);
         ttlField.disableProperty().bind(page.availability().denied(Need.PUT));

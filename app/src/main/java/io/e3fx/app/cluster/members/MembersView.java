@@ -40,7 +40,6 @@ import javafx.scene.control.TableView;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.input.MouseButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -113,7 +112,6 @@ public final class MembersView extends VBox {
         stopAll.setId("stop-all");
         startAll = ui.button("startAll", () -> page.host().startLocalCluster(page.cluster()));
         startAll.setId("start-all");
-        List.of(stopAll, startAll).forEach(Nodes::ignoreDoubleClicks);
         stopOrStart = Nodes.unshrinkable(new StackPane(stopAll, startAll));
         table = ui.<Cells>table("table", "title")
                 .keyColumn("name", 75, Cells::name)
@@ -126,7 +124,8 @@ public final class MembersView extends VBox {
                 .keyColumn("address", 185, Cells::address)
                 .column("version", 80, Cells::version)
                 .column("id", 150, Cells::id)
-                .identifiedBy(Cells::id);
+                .identifiedBy(Cells::id)
+                .onDoubleClick(_ -> showsDetails.set(true));
         table.setRowFactory(_ -> createRow());
         addKeys();
         // The table's own placeholder can be laid out over its header.
@@ -196,11 +195,6 @@ public final class MembersView extends VBox {
 
     private TableRow<Cells> createRow() {
         TableRow<Cells> row = new TableRow<>();
-        row.setOnMouseClicked(click -> {
-            if (click.getButton() == MouseButton.PRIMARY && click.getClickCount() == 2) {
-                showsDetails.set(true);
-            }
-        });
         row.setOnContextMenuRequested(request -> {
             if (!row.isEmpty()) {
                 rowControls.get(row.getIndex()).buttons().menu().showAt(request.getScreenX(), request.getScreenY());

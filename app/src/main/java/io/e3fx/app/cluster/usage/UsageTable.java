@@ -3,6 +3,7 @@ package io.e3fx.app.cluster.usage;
 import atlantafx.base.theme.Styles;
 import atlantafx.base.theme.Tweaks;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RowClicks;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.launcher.usage.Usage;
@@ -17,7 +18,6 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.scene.control.TreeItem;
 import javafx.scene.control.TreeTableCell;
 import javafx.scene.control.TreeTableColumn;
-import javafx.scene.control.TreeTableRow;
 import javafx.scene.control.TreeTableView;
 import javafx.scene.input.KeyCode;
 import org.jspecify.annotations.Nullable;
@@ -46,14 +46,10 @@ final class UsageTable extends TreeTableView<UsageNode> {
         if (hasHistory) {
             addColumn("column.history", UsageNode::historyBytes, Sizes::text);
         }
-        setRowFactory(_ -> {
-            TreeTableRow<UsageNode> row = new TreeTableRow<>();
-            row.setOnMouseClicked(click -> {
-                if (click.getClickCount() == 2 && !row.isEmpty()) {
-                    open(row.getItem());
-                }
-            });
-            return row;
+        RowClicks.<UsageNode>install(this, RowClicks::item, (node, click) -> {
+            if (click.getClickCount() == 2) {
+                open(node);
+            }
         });
         setOnKeyPressed(press -> {
             if (press.getCode() == KeyCode.ENTER) {

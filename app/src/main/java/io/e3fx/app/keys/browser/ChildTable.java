@@ -6,8 +6,10 @@ import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.LineId;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
+import io.e3fx.app.ui.DragSelection;
 import io.e3fx.app.ui.LineFlow;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RowClicks;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
@@ -72,8 +74,8 @@ public final class ChildTable extends LineFlow<ChildRow> {
         setAccessibleText(texts.get("directory.accessible"));
         addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
         addEventHandler(MouseEvent.MOUSE_PRESSED, this::pressed);
-        addEventHandler(MouseEvent.MOUSE_DRAGGED, this::dragged);
-        addEventHandler(MouseEvent.MOUSE_CLICKED, this::clicked);
+        DragSelection.install(this, this::dragged);
+        RowClicks.install(this, event -> cellAt(event).flatMap(ChildRow::entry).map(TreeEntry::key), this::clicked);
     }
 
     /** Shows the rows. If they have a new order, the table starts at the top; otherwise the visible rows keep their place. */
@@ -266,11 +268,9 @@ public final class ChildTable extends LineFlow<ChildRow> {
         }
     }
 
-    private void clicked(MouseEvent click) {
-        int index = indexAt(click.getY());
-        boolean isPlain = click.getButton() == MouseButton.PRIMARY && !click.isShiftDown() && !click.isShortcutDown();
-        if (isPlain && click.getClickCount() == 2 && index < rows.size()) {
-            open.accept(rows.get(index).key());
+    private void clicked(TreePath key, MouseEvent click) {
+        if (click.getClickCount() == 2 && rows.indexOf(key) >= 0) {
+            open.accept(key);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.e3fx.app.keys.browser.KeyTreeView.Flag;
 import io.e3fx.app.keys.tree.ChangeMarks.Tally;
 import io.e3fx.app.keys.tree.DirectoryLoads;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.keys.tree.LineId;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.tree.TreeLine;
 import io.e3fx.app.keys.tree.TreeRow;
@@ -29,7 +30,6 @@ import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -118,7 +118,6 @@ final class KeyCell extends HBox {
 
         Nodes.addLazily(this, indent, arrow, glyph, name, star, bell, draft, preview, mark, badge, cancel);
         addEventFilter(MouseEvent.MOUSE_PRESSED, this::pressed);
-        addEventFilter(MouseEvent.MOUSE_CLICKED, this::clicked);
     }
 
     Optional<TreeLine> line() {
@@ -368,21 +367,9 @@ final class KeyCell extends HBox {
         press.consume();
     }
 
-    private void clicked(MouseEvent click) {
-        if (shown.isEmpty() || isOn(click, cancel) || isOn(click, arrow)) {
-            return;
-        }
-        click.consume();
-        if (click.getButton() != MouseButton.PRIMARY || click.isShiftDown() || click.isShortcutDown()) {
-            return;
-        }
-        TreeLine line = shown.get();
-        if (click.isStillSincePress()) {
-            select(SelectMode.ONLY);
-        }
-        if (!line.isNode() || click.getClickCount() == 2) {
-            activate.accept(line);
-        }
+    /** The line that a click at this position selects. The arrow and the button have their own actions. */
+    Optional<LineId> lineAt(MouseEvent event) {
+        return shown.filter(_ -> !isOn(event, cancel) && !isOn(event, arrow)).map(TreeLine::id);
     }
 
     private void select(SelectMode how) {

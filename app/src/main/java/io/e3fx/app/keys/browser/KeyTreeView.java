@@ -1,9 +1,12 @@
 package io.e3fx.app.keys.browser;
 
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.keys.tree.LineId;
 import io.e3fx.app.keys.tree.RowPreviews;
 import io.e3fx.app.keys.tree.TreeLine;
+import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RowClicks;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
@@ -19,6 +22,7 @@ import java.util.function.Consumer;
 import javafx.application.Platform;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
 
 /**
@@ -58,6 +62,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         list = new LinesPane(() -> new KeyCell(model, texts, clock, flags, this::focus, this::activate));
         list.setId("key-tree");
         list.setAccessibleText(texts.get("tree.accessible"));
+        RowClicks.install(list, event -> list.cellAt(event).flatMap(cell -> cell.lineAt(event)), this::clicked);
         TreeKeyBindings bindings = new TreeKeyBindings(model, list::visibleLineCount, this::activate);
         list.addEventFilter(KeyEvent.KEY_PRESSED, bindings::pressed);
         subscriptions.add(model.linesProperty().subscribe((before, _) -> bindings.linesReplaced(before)));
@@ -113,6 +118,18 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
     @Override
     public void close() {
         subscriptions.close();
+    }
+
+    private void clicked(LineId id, MouseEvent click) {
+        int index = list.lines().indexOf(id);
+        if (index < 0) {
+            return;
+        }
+        TreeLine line = list.lines().get(index);
+        model.selection().selectLine(id, SelectMode.ONLY);
+        if (!line.isNode() || click.getClickCount() == 2) {
+            activate(line);
+        }
     }
 
     /** Handles Enter or a double click: opens a key, expands or collapses a directory, or retries a load. */

@@ -97,8 +97,12 @@ public final class NewNodeDialog extends RequestDialog {
         path.setId("new-path");
         path.setText(isInOrder ? place.directory().toString() : place.text());
         path.setPrefColumnCount(36);
-        path.focusedProperty()
-                .subscribe(isFocused -> context.background().mailbox().post(path::end));
+        // A field selects its whole text when it gets the focus without a click. The user only adds a name.
+        path.focusedProperty().subscribe((_, isFocused) -> {
+            if (isFocused && !path.isPressed()) {
+                context.background().mailbox().post(path::end);
+            }
+        });
 
         value = new ValueField("new-value", context, action(), this::showError);
         scope().add(value::close);

@@ -8,6 +8,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RowClicks;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
@@ -36,7 +37,6 @@ import javafx.scene.control.MultipleSelectionModel;
 import javafx.scene.control.SelectionMode;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.input.MouseButton;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 
@@ -84,6 +84,11 @@ final class SearchView extends BorderPane {
         list.setId("search-results");
         list.setAccessibleText(page.text("search.accessible"));
         list.setCellFactory(_ -> cell());
+        RowClicks.<Hit>install(list, RowClicks::item, (hit, click) -> {
+            if (click.getClickCount() == 2) {
+                open.accept(hit);
+            }
+        });
         list.setMinHeight(0);
         list.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         selection.setSelectionMode(SelectionMode.MULTIPLE);
@@ -212,19 +217,13 @@ final class SearchView extends BorderPane {
     }
 
     private HitCell cell() {
-        HitCell cell = new HitCell(
+        return new HitCell(
                 page,
                 hit -> model.state() instanceof State.Bookmarks
                         ? Icon.STAR
                         : hit.isDirectory() ? Icon.DIRECTORY : Icon.KEY,
                 this::badge,
                 this::value);
-        cell.setOnMouseClicked(click -> {
-            if (!cell.isEmpty() && click.getButton() == MouseButton.PRIMARY && click.getClickCount() == 2) {
-                open.accept(cell.getItem());
-            }
-        });
-        return cell;
     }
 
     private Button action(String name, AppCommand needed, Runnable action) {

@@ -78,6 +78,7 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         Controls ui = texts.controls("changes");
         undo = ui.button("undo", Icon.REVERT, () -> undoOrRedo(Direction.UNDO));
         redo = ui.button("redo", Icon.RESTART, () -> undoOrRedo(Direction.REDO));
+        List.of(undo, redo).forEach(Nodes::ignoreDoubleClicks);
         resume = ui.button("continue", () -> resumable().ifPresent(actions::resume));
         details = new EntryPane(texts, actions, comparison, model.background());
         summaries = new ChangeSummaries<>(new Edits(), Duration.ZERO, model.background(), ui.texts());

@@ -89,7 +89,10 @@ final class KeysSplit extends SplitPane {
         toggle.setId("details-toggle");
         toggle.getStyleClass().addAll("tool-name", "flat");
         toggle.selectedProperty().bindBidirectional(detailsShown);
-        return Nodes.shownWhen(toggle, hasDetails);
+        // It keeps its space. Otherwise the bar's height would change, and JavaFX would not repaint the button's top
+        // edge.
+        toggle.visibleProperty().bind(hasDetails);
+        return toggle;
     }
 
     private WideLayout layoutAt(double width) {

@@ -1,5 +1,6 @@
 package io.e3fx.app.ui.text;
 
+import io.e3fx.app.ui.DragSelection;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.TextAction;
 import javafx.scene.control.ContextMenu;
@@ -29,7 +30,7 @@ final class TextMouse {
         this.buffer = buffer;
         this.names = names;
         view.addEventHandler(MouseEvent.MOUSE_PRESSED, this::pressed);
-        view.addEventHandler(MouseEvent.MOUSE_DRAGGED, this::dragged);
+        DragSelection.install(view, this::dragged);
         view.addEventHandler(ContextMenuEvent.CONTEXT_MENU_REQUESTED, this::menu);
     }
 
@@ -76,9 +77,6 @@ final class TextMouse {
     }
 
     private void dragged(MouseEvent drag) {
-        if (!drag.isPrimaryButtonDown()) {
-            return;
-        }
         if (drag.getY() < 0) {
             view.scrollRows(-1);
         } else if (drag.getY() > view.getHeight()) {

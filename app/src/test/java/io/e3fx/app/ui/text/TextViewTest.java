@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Hand;
 import io.e3fx.app.ui.Keystrokes;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
@@ -25,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
+import org.testfx.util.WaitForAsyncUtils;
 
 @ExtendWith(FxExtension.class)
 @Tag("extended")
@@ -123,6 +127,22 @@ class TextViewTest {
         robot.doubleClickOn(atRightEdge(30));
         robot.write("x");
         assertThat(buffer.text()).startsWith("one two\n").contains("x");
+    }
+
+    @Test
+    void selectionGrowsWhileThePointerRestsBelowTheView(FxRobot robot) throws TimeoutException {
+        String text = "line\n".repeat(30);
+        show(robot, text);
+        Hand hand = FxExtension.onFx(() -> Hand.press(view.localToScreen(100, 8)));
+
+        robot.interact(() -> hand.dragBy(0, view.getHeight() + 10));
+
+        WaitForAsyncUtils.waitFor(
+                60,
+                TimeUnit.SECONDS,
+                () -> FxExtension.onFx(() -> buffer.stateProperty().get().caret() == text.length()));
+        robot.interact(hand::release);
+        assertThat(buffer.stateProperty().get().selectedText()).hasLineCount(30);
     }
 
     @Test

@@ -1,0 +1,114 @@
+package io.e3fx.app.ui;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import javafx.event.EventTarget;
+import javafx.scene.AccessibleRole;
+import javafx.scene.Node;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a held key run its command once. A key repeats only if it moves, types, or edits the text in which it was first
+ * pressed. JavaFX does not mark repeats, so a repeat is a press without a release before it.
+ */
+final class HeldKeys {
+
+    /** Longer than the systems' usual delay before the first repeat. A release is lost if another program gets it. */
+    private static final Duration MAX_REPEAT_DELAY = Duration.ofMillis(1200);
+
+    /** On macOS, JavaFX invents a release after each press with Command. Only their rate then reveals the repeats. */
+    private static final Duration MAX_REPEAT_INTERVAL = Duration.ofMillis(110);
+
+    private final LongSupplier nanoTime;
+    private @Nullable KeyEvent first;
+    private @Nullable KeyEvent dropped;
+    private long heldUntilNanos;
+    private boolean typesCharacter;
+
+    HeldKeys(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    /** Whether the app receives the event. */
+    boolean admits(KeyEvent event) {
+        if (event.getEventType().equals(KeyEvent.KEY_PRESSED)) {
+            dropped = admitsPress(event) ? null : event;
+            return dropped == null;
+        }
+        if (event.getEventType().equals(KeyEvent.KEY_RELEASED)) {
+            dropped = null;
+            return true;
+        }
+        if (dropped != null && isCharacterOf(dropped, event)) {
+            return false;
+        }
+        typesCharacter |= Shortcuts.isText(event) && !event.getCharacter().isBlank();
+        return true;
+    }
+
+    /** Call this after the app has handled or dropped an event, so that a slow command does not end the hold. */
+    void passed(KeyEvent event) {
+        if (first == null || event.getCode() != first.getCode()) {
+            return;
+        }
+        if (event.getEventType().equals(KeyEvent.KEY_PRESSED)) {
+            heldUntilNanos = nanoTime.getAsLong() + MAX_REPEAT_DELAY.toNanos();
+        } else if (Shortcuts.IS_MAC && event.isMetaDown()) {
+            heldUntilNanos = nanoTime.getAsLong() + MAX_REPEAT_INTERVAL.toNanos();
+        } else {
+            first = null;
+        }
+    }
+
+    private boolean admitsPress(KeyEvent press) {
+        KeyCode code = press.getCode();
+        if (first != null && first.getCode() == code && nanoTime.getAsLong() - heldUntilNanos < 0) {
+            return repeats(first, press.getTarget());
+        }
+        first = code.isModifierKey() || code == KeyCode.UNDEFINED ? null : press;
+        typesCharacter = false;
+        return true;
+    }
+
+    private boolean repeats(KeyEvent press, EventTarget target) {
+        if (typesCharacter || moves(press)) {
+            return true;
+        }
+        boolean isInSameText =
+                target.equals(press.getTarget()) && (isArea(target) || target instanceof TextInputControl);
+        if (press.getCode() == KeyCode.SPACE) {
+            return isInSameText;
+        }
+        return TextAction.of(press)
+                .filter(action -> switch (action) {
+                    // Tab moves the focus, until it arrives where it would indent.
+                    case INDENT, OUTDENT -> isInSameText || !isArea(target);
+                    // In a field or a form, Enter submits.
+                    case NEW_LINE -> isInSameText && isArea(target) && !(target instanceof FormArea);
+                    default -> isInSameText;
+                })
+                .isPresent();
+    }
+
+    private static boolean isCharacterOf(KeyEvent press, KeyEvent typed) {
+        return typed.getCharacter().equalsIgnoreCase(press.getText())
+                && typed.isShortcutDown() == press.isShortcutDown();
+    }
+
+    private static boolean moves(KeyEvent press) {
+        KeyCode code = press.getCode();
+        boolean goesToNextMatch = code == KeyCode.F3 || code == KeyCode.F7;
+        return goesToNextMatch
+                || (code.isNavigationKey() && !press.isAltDown())
+                || TextAction.of(press)
+                        .filter(action -> action.kind() == TextAction.Kind.MOVE)
+                        .isPresent();
+    }
+
+    private static boolean isArea(EventTarget target) {
+        return target instanceof Node node && node.getAccessibleRole() == AccessibleRole.TEXT_AREA;
+    }
+}

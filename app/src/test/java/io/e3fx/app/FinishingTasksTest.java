@@ -372,7 +372,7 @@ class FinishingTasksTest extends EditorWindow {
         connect();
         replaceInResults("10.0.0.5", "10.0.9.77");
         driver.expect("the error", () -> driver.showsPartly("10.0.9.77:6379") && driver.showsPartly("not atomic"));
-        assertThat(driver.shows("1 replacement, 1 inside a longer word")).isTrue();
+        assertThat(driver.shows("1 inside a longer word, 1 replacement")).isTrue();
         double height = dialogHeight();
         driver.press(KeyCode.BACK_SPACE);
         assertThat(dialogHeight()).isEqualTo(height);

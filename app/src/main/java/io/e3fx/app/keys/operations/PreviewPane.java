@@ -38,6 +38,7 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
@@ -92,9 +93,9 @@ final class PreviewPane extends VBox implements AutoCloseable {
         losses = new LossesView(ui.texts());
         table = ui.<Integer>table("table", "accessible")
                 .column("kind", 125, text(line -> ui.text(line.kind().name())), this::drawKind)
-                .keyColumn("key", 270, text(Line::key))
-                .column("value", 400, text(Line::change))
-                .column("note", 330, text(Line::note));
+                .keyColumn("key", 220, text(Line::key))
+                .column("value", 270, text(Line::change), PreviewPane::explain)
+                .column("note", 300, text(Line::note), PreviewPane::explain);
         Nodes.onKey(
                 table, KeyCode.SPACE, () -> table.selected().flatMap(this::line).ifPresent(this::toggle));
         value = new PreviewValue(model.edits(), context);
@@ -256,6 +257,10 @@ final class PreviewPane extends VBox implements AutoCloseable {
         return difference.kind().isApplicable()
                 ? () -> value.showDiff(key, difference.current(), difference.wanted())
                 : value::clear;
+    }
+
+    private static void explain(Labeled cell, int index) {
+        cell.setOnMouseEntered(_ -> cell.setTooltip(cell.isTextTruncated() ? new Tooltip(cell.getText()) : null));
     }
 
     /** Shows the kind of difference, with a check box if it can be applied. */

@@ -80,7 +80,7 @@ final class ReplacedValues {
             case Replacement.Result.Replaced replaced -> {
                 List<String> doubts = doubts(before, value.charset(), replaced);
                 doubtful.set(row, !doubts.isEmpty());
-                doubts.addFirst(ui.text("replacements", replaced.count()));
+                doubts.add(ui.text("replacements", replaced.count()));
                 notes.put(row, String.join(ui.texts().get("differences.counts.between"), doubts));
                 yield PlanItem.inPlace(entry.withValue(replaced.value())).takenBy(entry);
             }

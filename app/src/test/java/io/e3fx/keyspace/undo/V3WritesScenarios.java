@@ -523,7 +523,7 @@ abstract class V3WritesScenarios {
 
     TaskReport run(Plan plan) {
         KeyAccess task = task(plan.kind() == Kind.MOVE ? Activity.MOVE : Activity.COPY);
-        return new PlanRun(TreePlanner.destination(task), plan.with(OnExisting.STOP), LIMITS, clock).run(MONITOR);
+        return new PlanRun(TreePlanner.destination(task), plan.with(OnExisting.SKIP), LIMITS, clock).run(MONITOR);
     }
 
     TaskReport take(Direction direction) {

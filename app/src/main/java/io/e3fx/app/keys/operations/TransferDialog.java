@@ -12,7 +12,6 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.Differences;
-import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
@@ -312,7 +311,7 @@ final class TransferDialog extends PreviewDialog {
         Plan plan = preview.differences().plan();
         if (mayRunUnseen && plan.canSkipPreview() && hazards.isEmpty()) {
             close();
-            start(plan.with(OnExisting.STOP));
+            start(plan);
             return true;
         }
         return false;

@@ -116,7 +116,7 @@ class PreviewPlansTest {
         Differences edited = found.withEdits(List.of(edit(found, 0, "prod"), edit(found, 1, "x"), edit(found, 2, "y")));
 
         assertThat(kinds(edited)).isEqualTo(Map.of("/app/a", Kind.SAME, "/app/b", Kind.CHANGED, "/app/c", Kind.NEW));
-        assertThat(edited.plan().valueBytes()).isEqualTo(6);
+        assertThat(edited.planWithout(new BitSet()).size().bytes()).isEqualTo("/app/bx/app/cy".length());
         run(edited.planWithout(new BitSet()));
         Differences after = ofFile("b.json", "{\"a\":\"prod\",\"b\":\"x\",\"c\":\"y\"}", "/app", Scope.BOTH);
         assertThat(kinds(after).values()).containsExactly(Kind.SAME, Kind.SAME, Kind.SAME);

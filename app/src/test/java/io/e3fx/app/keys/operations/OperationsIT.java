@@ -129,7 +129,7 @@ abstract class OperationsIT {
         other.set("/a/d/k", "1");
         other.set("/a/d/_hidden", "2");
         other.set("/a/l", "3", new Ttl.Seconds(300));
-        TaskReport report = run(plan(Kind.MOVE), OnExisting.STOP, _ -> false);
+        TaskReport report = run(plan(Kind.MOVE), OnExisting.SKIP, _ -> false);
         assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(Key.of("/a/d")));
         assertThat(other.get("/b/d/k").value().value()).contains(Bytes.of("1"));
         assertThat(other.get("/b/l").value().ttl().orElseThrow())
@@ -162,7 +162,7 @@ abstract class OperationsIT {
         for (int i = 0; i < 40; i++) {
             other.set("/a/" + i, "v");
         }
-        TaskReport report = run(plan(Kind.MOVE), OnExisting.STOP, done -> done >= 10);
+        TaskReport report = run(plan(Kind.MOVE), OnExisting.SKIP, done -> done >= 10);
         assertThat(report.end()).isEqualTo(TaskReport.End.CANCELLED);
         assertThat(report.doneCount()).isBetween(10, 10 + LIMITS.requestsInFlight());
         assertThat(other.get("/a").value().nodes()).hasSize(40);
@@ -219,7 +219,7 @@ abstract class OperationsIT {
         Plan plan = plan(Kind.MOVE);
         try (Session nobody = session(Endpoint.parseList("http://127.0.0.1:1"), api)) {
             TaskReport report = new PlanRun(
-                            TreePlanner.destination(nobody.keys()), plan.with(OnExisting.STOP), LIMITS, clock)
+                            TreePlanner.destination(nobody.keys()), plan.with(OnExisting.SKIP), LIMITS, clock)
                     .run(new Watcher(_ -> false));
             assertThat(report.end()).isEqualTo(TaskReport.End.STOPPED);
             assertThat(report.failures())
@@ -247,7 +247,7 @@ abstract class OperationsIT {
         KeyAccess together = changes.keys().asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
         assertThat(new PlanRun(
                                 TreePlanner.destination(together),
-                                plan(Kind.MOVE).with(OnExisting.STOP),
+                                plan(Kind.MOVE).with(OnExisting.SKIP),
                                 LIMITS,
                                 clock)
                         .run(new Watcher(_ -> false))

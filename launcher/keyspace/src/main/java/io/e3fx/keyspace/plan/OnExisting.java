@@ -5,7 +5,5 @@ public enum OnExisting {
     /** Leaves the source and the destination unchanged. */
     SKIP,
     /** Replaces the key, unless it has changed since planning. */
-    OVERWRITE,
-    /** Stops the task. */
-    STOP
+    OVERWRITE
 }

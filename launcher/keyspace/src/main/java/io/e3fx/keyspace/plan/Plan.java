@@ -5,7 +5,6 @@ import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
-import io.e3fx.keyspace.destination.PlanSource;
 import io.e3fx.keyspace.destination.Targets;
 import io.e3fx.keyspace.disk.DiskLists;
 import io.e3fx.keyspace.disk.LazyList;
@@ -251,11 +250,6 @@ public final class Plan implements AutoCloseable {
         return puts.index().liveLeases();
     }
 
-    /** Returns the trees in memory that the plan copies: from or to v2, or of dropped files. Otherwise empty. */
-    public List<PlanSource> sources() {
-        return puts.index().trees();
-    }
-
     /** Returns what to write. May block. */
     public Targets targets() {
         return puts.targets();
@@ -267,8 +261,8 @@ public final class Plan implements AutoCloseable {
     }
 
     /**
-     * Returns the selected puts with the {@linkplain #isVacated vacated} targets last, shortest first. Those of {@link
-     * #sources} are sorted by expiry instead, because any delay in writing a v2 key extends its life. Blocks.
+     * Returns the selected puts with the {@linkplain #isVacated vacated} targets last, shortest first. Those of a plan with
+     * trees are sorted by expiry instead, because any delay in writing a v2 key extends its life. Blocks.
      */
     public Iterable<PlanItem<KeyEntry>> putsInWriteOrder() {
         return puts.inWriteOrder();
@@ -297,16 +291,9 @@ public final class Plan implements AutoCloseable {
         return keyCount() > 0 || !puts.directories().isEmpty();
     }
 
-    /** Whether nothing may be written, because a target exists and the policy is {@link OnExisting#STOP}. */
-    public boolean isStopped() {
-        return onExisting == OnExisting.STOP && count(TargetState.TAKEN) > 0;
-    }
-
     /** Returns the effects of the plan, assuming no conflicts. */
     public KeyTally tally() {
-        if (isStopped()) {
-            return KeyTally.NONE;
-        }
+
         int updated = onExisting == OnExisting.OVERWRITE ? count(TargetState.TAKEN) : 0;
         int created = rows(TargetState.FREE).cardinality();
         KeyTally keys = kind() == Kind.MOVE
@@ -338,7 +325,7 @@ public final class Plan implements AutoCloseable {
     }
 
     private BitSet writtenRows() {
-        BitSet rows = isStopped() ? new BitSet() : rows(TargetState.FREE);
+        BitSet rows = rows(TargetState.FREE);
         if (onExisting == OnExisting.OVERWRITE) {
             rows.or(rows(TargetState.TAKEN));
         }
@@ -357,17 +344,12 @@ public final class Plan implements AutoCloseable {
         return count(Mark.RESTORED_LEASE) > 0;
     }
 
-    /** Whether the item gives an existing key another lease or TTL, or none, although no file asks for that. */
-    public boolean changesLease(PlanItem<?> item) {
-        return origin.changesLease(item);
-    }
-
     public int changedLeaseCount() {
         return count(Mark.CHANGES_LEASE);
     }
 
     /**
-     * Returns the rows that no preview may preselect: those that {@linkplain #changesLease change a lease}, or restore a
+     * Returns the rows that no preview may preselect: those that change a lease, or restore a
      * key whose lease is gone.
      */
     public BitSet rowsNeedingConsent() {
@@ -432,10 +414,6 @@ public final class Plan implements AutoCloseable {
 
     private int count(Mark mark) {
         return puts.rows(mark).cardinality();
-    }
-
-    public long valueBytes() {
-        return puts.index().valueBytes(puts.selected());
     }
 
     /** Returns the rows whose values may be corrupt, because a v2 response replaces invalid UTF-8 with U+FFFD. */

@@ -71,6 +71,7 @@ public record PlanOrigin(
         return new PlanItem<>(source, planned.target(), state, planned.existing(), Optional.empty());
     }
 
+    /** Whether the item gives an existing key another lease or TTL, or none, although no file asks for that. */
     boolean changesLease(PlanItem<?> item) {
         if (kind.isFromFile()
                 || kind == Plan.Kind.REPLACE

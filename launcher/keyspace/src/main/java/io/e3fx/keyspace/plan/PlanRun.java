@@ -56,9 +56,6 @@ public final class PlanRun implements Job {
 
         MutationTask task = new MutationTask(keys, monitor, limits.requestsInFlight());
 
-        if (plan.isStopped()) {
-            task.stop();
-        }
         if (plan.kind() == Plan.Kind.REPLACE && task.hasTransactions() && !plan.needsSeveralTransactions()) {
             putAllOrNone(task);
             return task.report();
@@ -78,11 +75,9 @@ public final class PlanRun implements Job {
 
     private void log(LoggedRun run, MutationTask task) throws EtcdException, InterruptedException {
         Instant now = clock.instant();
-        if (plan.onExisting() == OnExisting.STOP) {
-            run.stopAtExistingKey();
-        }
+
         for (PlanItem<KeyEntry> item : plan.putsInWriteOrder()) {
-            if (item.targetState() != TargetState.SAME && !skips(item, now, task) && !plan.isStopped()) {
+            if (item.targetState() != TargetState.SAME && !skips(item, now, task)) {
                 run.add(new Step(item.source().key(), edits(item, now)));
             }
         }
@@ -207,9 +202,6 @@ public final class PlanRun implements Job {
         Optional<TaskFailure> failure =
                 destination.failure(failed, failed.write().isDelete() ? Optional.empty() : Optional.of(source));
         failure.ifPresentOrElse(task::fail, task::completeStep);
-        if (failure.filter(TaskFailure.Exists.class::isInstance).isPresent() && plan.onExisting() == OnExisting.STOP) {
-            task.stop();
-        }
     }
 
     private void deleteWithoutTransactions(MutationTask task) {

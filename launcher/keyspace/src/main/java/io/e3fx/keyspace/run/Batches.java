@@ -40,7 +40,6 @@ final class Batches implements Mutation.Listener {
     private final RunLog log;
     private final Pass pass;
     private final MutationTask task;
-    private final boolean stopsAtExistingKey;
 
     /** The leases that were granted in place of those of another cluster, so that later batches share them. */
     private final Map<Long, Long> sharedLeases = new HashMap<>();
@@ -52,7 +51,6 @@ final class Batches implements Mutation.Listener {
 
     private int doubtfulCount;
     private int rejectionCount;
-    private boolean hasStoppedOnRequest;
 
     private List<Unit> batch = List.of();
 
@@ -64,12 +62,12 @@ final class Batches implements Mutation.Listener {
     /** The conflicts of an undo or redo, by position. They are final only if no guard can be corrected. */
     private final Map<Integer, List<Mutation.Step>> conflicts = new TreeMap<>();
 
-    Batches(RunContext context, RunLog log, Pass pass, MutationTask task, boolean stopsAtExistingKey) {
+    Batches(RunContext context, RunLog log, Pass pass, MutationTask task) {
         this.context = context;
         this.log = log;
         this.pass = pass;
         this.task = task;
-        this.stopsAtExistingKey = stopsAtExistingKey;
+
         log.open().forEach(sent -> log.steps(sent).forEach(sentEarlier::set));
     }
 
@@ -81,10 +79,6 @@ final class Batches implements Mutation.Listener {
     /** The directories that could not be deleted as a whole, because they were written after the preview. */
     List<LogRecord.Directory> busyDirectories() {
         return busyDirectories;
-    }
-
-    boolean hasStoppedOnRequest() {
-        return hasStoppedOnRequest;
     }
 
     /** Makes later keys share the lease that a step was granted, if they shared one at their source. */
@@ -246,11 +240,11 @@ final class Batches implements Mutation.Listener {
         if (pass != Pass.REDO) {
             log.mark(List.of(unit.index()), pass.rejected(), 0);
         }
-        hasStoppedOnRequest |= stopsAtExistingKey && failure instanceof TaskFailure.Exists;
+
         if (step.outcome() instanceof WriteOutcome.Rejected && !step.outcome().isLeaseGone()) {
             rejectionCount++;
         }
-        if (hasStoppedOnRequest || rejectionCount >= MAX_REJECTIONS) {
+        if (rejectionCount >= MAX_REJECTIONS) {
             task.stop();
         }
     }

@@ -58,7 +58,6 @@ public final class LoggedRun {
     private final DeleteLoad load = new DeleteLoad();
     private long blockBytes;
     private Key lastKey = Key.EMPTY;
-    private boolean stopsAtExistingKey;
 
     private LoggedRun(RunContext context, RunLog log, MutationTask task) {
         this.context = context;
@@ -85,7 +84,7 @@ public final class LoggedRun {
     private void run(Script script) {
         try {
             if (prepare(script)) {
-                var _ = new PassRun(context, log, Pass.APPLY, task).run(stopsAtExistingKey);
+                var _ = new PassRun(context, log, Pass.APPLY, task).run();
             } else {
                 task.expect(Math.max(task.monitor().isCancelled() ? 1 : 0, stepCount()));
             }
@@ -128,11 +127,6 @@ public final class LoggedRun {
 
     private static String folder(RunLog log) {
         return String.valueOf(log.file().location().getParent());
-    }
-
-    /** Makes the run stop when a key that it creates turns out to exist. */
-    public void stopAtExistingKey() {
-        stopsAtExistingKey = true;
     }
 
     public synchronized void add(Step step) {

@@ -60,7 +60,7 @@ public final class PassRun {
                 return task.report();
             }
             run.hasLateArrival = log.summary().count(pass.applied()::equals) > before.count(pass.applied()::equals);
-            return run.run(false);
+            return run.run();
         };
     }
 
@@ -74,10 +74,10 @@ public final class PassRun {
         return task.report().end() == TaskReport.End.COMPLETE;
     }
 
-    TaskReport run(boolean stopsAtExistingKey) {
+    TaskReport run() {
         log.append(new LogRecord.Begun(pass, context.clock().instant()));
         log.publish();
-        Batches batches = new Batches(context, log, pass, task, stopsAtExistingKey);
+        Batches batches = new Batches(context, log, pass, task);
         Phase end = Phase.INTERRUPTED;
         int doubtfulCount;
         try {
@@ -93,7 +93,7 @@ public final class PassRun {
             end = switch (task.report().end()) {
                 case COMPLETE -> Phase.COMPLETE;
                 case CANCELLED -> Phase.CANCELLED;
-                case STOPPED, UNKNOWN -> batches.hasStoppedOnRequest() ? Phase.CANCELLED : Phase.INTERRUPTED;
+                case STOPPED, UNKNOWN -> Phase.INTERRUPTED;
             };
             end = doubtfulCount > 0 ? Phase.UNSETTLED : end;
         } finally {

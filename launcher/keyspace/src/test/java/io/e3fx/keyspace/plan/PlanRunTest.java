@@ -55,7 +55,7 @@ class PlanRunTest {
         keys.use(ApiVersion.V2);
         keys.put("/a/x/k", "1");
         keys.put("/a/l", "2");
-        TaskReport report = move("/a", "/b", OnExisting.STOP);
+        TaskReport report = move("/a", "/b", OnExisting.SKIP);
         assertThat(report.isAllDone()).isTrue();
         assertThat(report.doneCount()).isEqualTo(8);
         assertThat(keyCounts(report.applied())).isEqualTo(Map.of(Effect.MOVE, 2));
@@ -68,7 +68,7 @@ class PlanRunTest {
         keys.use(ApiVersion.V2);
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
-        move("/a", "/b", OnExisting.STOP);
+        move("/a", "/b", OnExisting.SKIP);
         List<Write> writes = keys.takeWrites();
         assertThat(writes.subList(0, 3))
                 .allMatch(write -> (write instanceof Write.Put && write.guard().equals(Guard.ABSENT))
@@ -83,7 +83,7 @@ class PlanRunTest {
         keys.use(ApiVersion.V2);
         keys.put("/a/k", "1");
         keys.put("/a/_hidden", "2");
-        TaskReport report = move("/a", "/b", OnExisting.STOP);
+        TaskReport report = move("/a", "/b", OnExisting.SKIP);
         assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(Key.of("/a")));
         assertThat(keys.paths()).containsExactly("/a", "/b", "/b/k");
         assertThat(keys.value("/a/_hidden")).contains("2");
@@ -95,7 +95,7 @@ class PlanRunTest {
         keys.use(ApiVersion.V2);
         keys.put("/a/k", "1");
         keys.traffic().beforeNext(SentRequest.named("DELETE"), () -> keys.put("/a/k", "theirs"));
-        TaskReport report = move("/a", "/b", OnExisting.STOP);
+        TaskReport report = move("/a", "/b", OnExisting.SKIP);
         assertThat(report.failures())
                 .singleElement()
                 .matches(TaskFailure::isConflict)
@@ -120,7 +120,6 @@ class PlanRunTest {
                         new TaskFailure.Exists(Key.of("/b/k")),
                         new TaskFailure.Blocked(Key.of("/b/d/x"), TaskFailure.Blocked.Reason.KEY, Key.of("/b/d")));
         assertThat(plan.keyCount()).isEqualTo(2);
-        assertThat(plan.valueBytes()).isEqualTo(2);
     }
 
     @Test
@@ -153,12 +152,9 @@ class PlanRunTest {
         keys.put("/a/l", "2");
         keys.put("/b/k", "old");
         Plan plan = plan(Transfer.to(Kind.COPY, TreePath.of("/a"), TreePath.of("/b")));
-        assertThat(Stream.of(OnExisting.SKIP, OnExisting.OVERWRITE, OnExisting.STOP)
+        assertThat(Stream.of(OnExisting.SKIP, OnExisting.OVERWRITE)
                         .map(choice -> keyCounts(plan.with(choice).tally())))
-                .containsExactly(Map.of(Effect.CREATE, 1), Map.of(Effect.CREATE, 1, Effect.UPDATE, 1), Map.of());
-        TaskReport stopped = run(plan, OnExisting.STOP, _ -> false);
-        assertThat(stopped.end()).isEqualTo(TaskReport.End.STOPPED);
-        assertThat(keys.paths()).doesNotContain("/b/l");
+                .containsExactly(Map.of(Effect.CREATE, 1), Map.of(Effect.CREATE, 1, Effect.UPDATE, 1));
         TaskReport skipped = run(plan, OnExisting.SKIP, _ -> false);
         assertThat(skipped.failures()).containsExactly(new TaskFailure.Exists(Key.of("/b/k")));
         assertThat(keys.value("/b/k")).contains("old");
@@ -204,7 +200,7 @@ class PlanRunTest {
         keys.put("/a/k", "1");
         keys.put("/a/l", "2");
         TaskReport report = run(
-                plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b"))), OnExisting.STOP, done -> done >= 2);
+                plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b"))), OnExisting.SKIP, done -> done >= 2);
         assertThat(report.end()).isEqualTo(TaskReport.End.CANCELLED);
         assertThat(report.doneCount()).isEqualTo(2);
         assertThat(keyCounts(report.applied())).isEqualTo(Map.of(Effect.CREATE, 1));
@@ -218,7 +214,7 @@ class PlanRunTest {
         keys.put("/a/k", "1");
         Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
         keys.member().kill();
-        TaskReport report = run(plan, OnExisting.STOP, _ -> false);
+        TaskReport report = run(plan, OnExisting.SKIP, _ -> false);
         keys.member().start();
         assertThat(report.end()).isEqualTo(TaskReport.End.STOPPED);
         assertThat(keys.paths()).containsExactly("/a", "/a/k");
@@ -231,7 +227,7 @@ class PlanRunTest {
         Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
         kit.clock().advance(Duration.ofSeconds(10));
         keys.takeWrites();
-        run(plan, OnExisting.STOP, _ -> false);
+        run(plan, OnExisting.SKIP, _ -> false);
         assertThat(keys.takeWrites().getFirst())
                 .isEqualTo(Write.create(Key.of("/b"), Bytes.of("1"), new Ttl.Seconds(50)));
     }
@@ -242,7 +238,7 @@ class PlanRunTest {
         keys.write(Write.create(Key.of("/a"), Bytes.of("1"), new Ttl.Seconds(60)));
         Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
         kit.clock().advance(Duration.ofSeconds(60));
-        assertThat(run(plan, OnExisting.STOP, _ -> false).failures())
+        assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
                 .containsExactly(new TaskFailure.Expired(Key.of("/a")));
         assertThat(keys.paths()).isEmpty();
     }
@@ -320,7 +316,7 @@ class PlanRunTest {
         Plan plan = plan(Transfer.to(Kind.MOVE, TreePath.of("/a"), TreePath.of("/b")));
         keys.mkdir("/b");
 
-        assertThat(run(plan, OnExisting.STOP, _ -> false).isAllDone()).isTrue();
+        assertThat(run(plan, OnExisting.SKIP, _ -> false).isAllDone()).isTrue();
         assertThat(keys.paths()).containsExactly("/b", "/b/k");
     }
 

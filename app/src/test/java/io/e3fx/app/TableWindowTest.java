@@ -2,6 +2,8 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import javafx.geometry.Point2D;
+import io.e3fx.app.ui.Hand;
 import io.e3fx.app.keys.browser.ChildTable;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
@@ -46,7 +48,7 @@ class TableWindowTest extends EditorWindow {
         put("/eu/all/tenants/t2", "{\"limits\":{\"seats\":100}}");
         driver.expect("the live order", () -> names().getFirst().equals("t2"));
 
-        driver.robot().drag(row("t2")).moveTo(row("t9")).drop();
+        drag(row("t2"), row("t9"));
         driver.press(KeyCode.SHORTCUT, KeyCode.C);
         driver.expect(
                 "the rows",
@@ -130,7 +132,7 @@ class TableWindowTest extends EditorWindow {
         connect();
         driver.reveal("/d");
         driver.expect("the table", () -> names().size() == 3);
-        driver.robot().drag(row("a")).moveTo(row("b")).drop();
+        drag(row("a"), row("b"));
         driver.choose(SearchTool.OPEN);
         driver.type("c");
         driver.advance(Duration.ofSeconds(1));
@@ -231,6 +233,16 @@ class TableWindowTest extends EditorWindow {
 
         driver.reveal("/k");
         assertThat(treeMenu()).anyMatch(item -> "Copy".equals(item.getText()) && !item.isDisable());
+    }
+
+    private void drag(Node from, Node to) {
+        Point2D start = FxExtension.onFx(() -> driver.robot().point(from).query());
+        Point2D way = FxExtension.onFx(() -> driver.robot().point(to).query()).subtract(start);
+        driver.robot().interact(() -> Hand.approach(start));
+        Hand hand = FxExtension.onFx(() -> Hand.press(start));
+        driver.settle();
+        driver.robot().interact(() -> hand.dragBy(way.getX(), way.getY()));
+        driver.robot().interact(hand::release);
     }
 
     private List<MenuItem> treeMenu() {

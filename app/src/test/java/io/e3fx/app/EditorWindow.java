@@ -2,6 +2,7 @@ package io.e3fx.app;
 
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.RepeatedInput;
 import java.nio.charset.Charset;
 import java.util.stream.Stream;
 import javafx.event.Event;
@@ -9,6 +10,7 @@ import javafx.scene.AccessibleAttribute;
 import javafx.scene.Node;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
+import javafx.scene.input.KeyEvent;
 
 /** The steps that the window tests of the value editor share. */
 abstract class EditorWindow extends KitWindow {
@@ -25,9 +27,15 @@ abstract class EditorWindow extends KitWindow {
     /** Sends the events to the focused control, and lets nothing else run between them. */
     final void send(Event... events) {
         var scene = Screenshots.windows().getLast().getScene();
-        driver.robot()
-                .interact(() ->
-                        Stream.of(events).forEach(event -> scene.getFocusOwner().fireEvent(event)));
+        driver.robot().interact(() -> Stream.of(events).forEach(event -> send(scene.getFocusOwner(), event)));
+    }
+
+    private static void send(Node target, Event event) {
+        if (event instanceof KeyEvent key) {
+            RepeatedInput.send(target, key);
+        } else {
+            target.fireEvent(event);
+        }
     }
 
     final void selectCharset(Charset charset) {

@@ -506,7 +506,7 @@ class HistoryWindowTest extends KitWindow {
             stage.release();
             driver.settle();
         }
-        driver.expect("the report", () -> driver.showsToast("Created " + keys + " keys."));
+        driver.expect("the report", () -> driver.showsToast("Created " + keys + " keys by restoring /many."));
         assertThat(count("/many/")).isEqualTo(count);
         assertThat(get("/many/" + (count - 1))).isEqualTo(value + (count - 1));
     }

@@ -3,6 +3,7 @@ package io.e3fx.app.shell;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.ui.Dialogs;
+import io.e3fx.app.ui.RepeatedInput;
 import io.e3fx.app.ui.Shortcuts;
 import java.util.List;
 import javafx.scene.Node;
@@ -45,15 +46,17 @@ final class FocusCommands {
         isSending = true;
         try {
             boolean withShift = keys.getShift() == ModifierValue.DOWN;
-            control.fireEvent(new KeyEvent(
-                    KeyEvent.KEY_PRESSED,
-                    "",
-                    "",
-                    keys.getCode(),
-                    withShift,
-                    !Shortcuts.IS_MAC,
-                    false,
-                    Shortcuts.IS_MAC));
+            RepeatedInput.send(
+                    control,
+                    new KeyEvent(
+                            KeyEvent.KEY_PRESSED,
+                            "",
+                            "",
+                            keys.getCode(),
+                            withShift,
+                            !Shortcuts.IS_MAC,
+                            false,
+                            Shortcuts.IS_MAC));
         } finally {
             isSending = false;
         }

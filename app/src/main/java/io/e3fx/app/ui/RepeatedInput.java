@@ -5,6 +5,7 @@ import javafx.collections.ListChangeListener;
 import javafx.event.Event;
 import javafx.event.EventDispatchChain;
 import javafx.event.EventDispatcher;
+import javafx.scene.Node;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.stage.Window;
@@ -31,6 +32,13 @@ public final class RepeatedInput implements AutoCloseable {
         keys = new HeldKeys(clock::nanoTime);
         clicks = new DoubleClicks(clock::nanoTime);
         Window.getWindows().addListener(onWindows);
+    }
+
+    /** Sends a key event that does not come from the keyboard. It ends with a release, so that it has no repeats. */
+    public static void send(Node target, KeyEvent event) {
+        Window window = target.getScene().getWindow();
+        target.fireEvent(event.copyFor(target, target));
+        window.fireEvent(new KeyEvent(KeyEvent.KEY_RELEASED, "", "", event.getCode(), false, false, false, false));
     }
 
     @Override

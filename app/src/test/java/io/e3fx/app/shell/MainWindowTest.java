@@ -24,6 +24,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.keyspace.run.JournalFolder;
 import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -151,6 +152,7 @@ class MainWindowTest {
 
     @Test
     void focusesTreeAfterClusterIsStartedByKeyboard(FxRobot robot) throws Exception {
+        serveOneKey();
         robot.interact(() -> robot.lookup("#start-local").query().requestFocus());
         robot.push(KeyCode.SPACE);
         expect(() -> window.workspace().isPresent());
@@ -159,6 +161,7 @@ class MainWindowTest {
 
     @Test
     void treeMenuFitsSmallScreenAndShowsShortcuts(FxRobot robot) throws Exception {
+        serveOneKey();
         robot.interact(() -> robot.lookup("#start-local").queryButton().fire());
         expect(() -> window.workspace().isPresent());
         robot.rightClickOn("#key-tree");
@@ -266,6 +269,13 @@ class MainWindowTest {
     private static Bounds bounds(FxRobot robot, String query) {
         Node node = robot.lookup(query).query();
         return FxExtension.onFx(() -> node.localToScene(node.getLayoutBounds()));
+    }
+
+    /** A tab without keys shows no tree. */
+    private void serveOneKey() {
+        TestCluster cluster = kit.cluster();
+        cluster.put("/k", "1");
+        cluster.members().getFirst().listenAt(FakeControl.ENDPOINTS.getFirst());
     }
 
     private void expect(Callable<Boolean> condition) {

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.operations;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Dialogs;
+import io.e3fx.app.ui.RepeatedInput;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.TextAction;
@@ -80,7 +81,7 @@ public final class EarlyTyping {
             if (!isOpen || Dialogs.isAnyOpen(window)) {
                 return;
             }
-            focused().ifPresent(node -> node.fireEvent(keystroke.copyFor(node, node)));
+            focused().ifPresent(node -> RepeatedInput.send(node, keystroke));
         }
     }
 

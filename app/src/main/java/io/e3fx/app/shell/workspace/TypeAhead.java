@@ -6,6 +6,7 @@ import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RepeatedInput;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.TextAction;
 import java.util.ArrayList;
@@ -107,7 +108,7 @@ final class TypeAhead {
             holdInEditor(() -> {
                 // A field that the previous input has opened handles no keys until it has a skin.
                 editor.applyCss();
-                editor.getScene().getFocusOwner().fireEvent(event);
+                RepeatedInput.send(editor.getScene().getFocusOwner(), event);
             });
         }
     }

@@ -180,8 +180,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
                 .<Node>map(snapshot -> snapshotStrip(snapshot, context, host))
                 .orElseGet(this::strip));
         banners().add(Banners.Source.CONNECTION, outage.banner());
-        ObservableValue<Boolean> isOutageShown =
-                outage.state().sceneProperty().map(_ -> true).orElse(false);
+        ObservableValue<Boolean> isOutageShown = panes.keysShown()
+                .flatMap(showsKeys -> showsKeys ? outage.replacesKeys() : null)
+                .orElse(false);
         subscriptions.watch(isOutageShown, isShown -> {
             banners().setOutageShown(isShown);
             membersView.setVisible(!isShown);

@@ -2,12 +2,11 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import javafx.geometry.Point2D;
-import io.e3fx.app.ui.Hand;
 import io.e3fx.app.keys.browser.ChildTable;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Hand;
 import io.e3fx.app.ui.MouseDrag;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;

@@ -1,6 +1,5 @@
 package io.e3fx.app.shell;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -45,6 +44,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.keyspace.run.JournalFolder;
 import io.e3fx.testkit.TestKit;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

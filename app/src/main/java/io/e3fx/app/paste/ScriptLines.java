@@ -22,8 +22,9 @@ final class ScriptLines {
     private static final Pattern COMMENT = Pattern.compile("[ \\t]*(#[^\\n]*|```\\w*[ \\r]*)(\\n|\\z)");
 
     /** What etcdctl prints for a put, or a sentence such as "Run these:" or "Here's the data". */
-    private static final Pattern PROSE = Pattern.compile("(OK|[\\p{Lu}\\p{Lo}][\\p{L}\\d ,\uff0c]*+[.:!?\u3002\uff1a]"
-            + "|\\p{Lu}[\\p{L} ,:]*(?<! )'\\p{Ll}[^\\n]*)[ \\r]*(\\n|\\z)");
+    private static final Pattern PROSE =
+            Pattern.compile("(OK|[\\p{Lu}\\p{Lo}][\\p{L}\\d ,\uff0c]*+[.:!?\u3002\uff1a\uff01\uff1f]"
+                    + "|\\p{Lu}[\\p{L} ,:]*(?<! )'\\p{Ll}[^\\n]*)[ \\r]*(\\n|\\z)");
 
     private static final Pattern PROMPT = Pattern.compile("[ \\t]*+(?:" + Prompts.PROMPT + ")");
     private static final Pattern ANY_LINE = Pattern.compile("[^\\n]*+\\n?");

@@ -22,7 +22,7 @@ final class ScriptReader {
     private static final Set<String> PLAIN_ENDS = Set.of("", "\n", ";", "&&");
 
     private static final Pattern HARMLESS = Pattern.compile(
-            "(?s)(@?echo|printf(?! -v)|cat|true|:|sleep|date|pwd|clear|cd|exit|logout|rem|Write-Host)( .*)?"
+            "(?s)(@?echo|printf(?! -v)|cat|true|:|sleep|date|pwd|clear|ls|cd|exit|logout|rem|REM|pause|Write-(Host|Output))( .*)?"
                     + "|set( [-+][euxo]+| pipefail| errexit| nounset){1,9}|(which|type|hash) \\S*etcdctl|export \\w+");
 
     /** A command substitution, or an expansion that assigns or exits. */
@@ -51,6 +51,7 @@ final class ScriptReader {
     private int finalLine = NO_LINE;
 
     private boolean hasPut;
+    private boolean mayDefinePut;
     private boolean isAfterPipe;
 
     /** Returns the number of the first line that is not plain, or {@link #NO_LINE}. */
@@ -90,6 +91,7 @@ final class ScriptReader {
         if (mayRunItsText && writes.size() == found) {
             writes.addAll(Write.mentioned(text.since(start), Reason.DATA));
         }
+        mayDefinePut |= text.since(start).matches("(?s)\\s*(put *\\(|(function|alias) +put\\b|(source|eval|\\.) ).*");
         isAfterPipe = end.equals("|") || end.equals("|&");
         return end;
     }
@@ -132,7 +134,9 @@ final class ScriptReader {
                 statement.words().stream().dropWhile(Word::isAssignment).toList();
         String program = command.getFirst().text();
         boolean isHarmless = HARMLESS.matcher(Word.join(command, " ").text()).matches();
-        if (!isHarmless && !execute(statement, statement.words())) {
+        if (mayDefinePut && program.equals("put")) {
+            add(new Write.Skipped(true, Reason.OTHER, ""), statement);
+        } else if (!isHarmless && !execute(statement, statement.words())) {
             unfollow(line);
             // It may change the variables that it names, as "read" does.
             command.forEach(word -> shell.forget(word.name()));

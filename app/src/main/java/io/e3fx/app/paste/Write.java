@@ -46,7 +46,7 @@ sealed interface Write {
             + "\\S+ (get|list|status|health|timetolive))( .*)?|");
 
     Pattern MENTION = Pattern.compile(
-            "(?m)(?:^[ \\t]*(?=put |del )|etcdctl(?:\\.exe)?\\s(?:[^\\n]|(?<=\\\\)\\n){0,500}?(?<!\\S))(put|set|del|rm) ");
+            "(?mU)(?:^[ \\t]*(?=put |del )|etcdctl(?:\\.exe)?\\s(?:[^\\n]|(?<=\\\\)\\n){0,500}?(?<!\\S))(put|set|del|rm)\\h");
 
     /** Finds what looks like a put or a delete in text that is not read as a script. */
     static List<Write> mentioned(String text, Reason reason) {

@@ -96,6 +96,7 @@ class PastedPutsTest {
                 "echo k | xargs -I % etcdctl put % v",
                 "cat <<EOF | sh\netcdctl put k v\nEOF",
                 "cat >later.sh <<EOF\netcdctl put k v\nEOF",
+                "etcdctl\u00a0put\u00a0k\u00a0v",
                 "etcdctl put k 'cut"
             })
     void countsASkippedPutByItsLine(String line) throws Exception {
@@ -106,6 +107,21 @@ class PastedPutsTest {
                 .singleElement()
                 .asString()
                 .containsPattern("^lines? 3 ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"put() { e \"/app/$1\" \"$2\"; }", "source lib.sh"})
+    void countsACallOfTheScriptsOwnPutInsteadOfListingItsWords(String definition) throws Exception {
+        var found = read(definition + "\nput a 1\netcdctl put b 2");
+
+        assertThat(keys(found)).containsExactly("b=2");
+        assertThat(losses(found, Loss.PUT)).containsExactly("line 2 (not a plain put: put a 1)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\u8c22\u8c22\uff01", "REM seed", "pause", "Write-Output done", "ls -l"})
+    void staysPlainAfterAHarmlessLine(String line) throws Exception {
+        assertPlain(read(line + "\netcdctl put a 1"));
     }
 
     @ParameterizedTest

@@ -26,7 +26,7 @@ record ImportReader(Format format, boolean isV2, TabAddresses addresses, Message
         COMMANDS
     }
 
-    private static final Pattern WRITE = Pattern.compile("\\s(put|set|mk|update|del|rm|txn)\\s");
+    private static final Pattern WRITE = Pattern.compile("(?U)\\s(put|set|mk|update|del|rm|txn)\\s");
 
     /** Decides once, for the whole text, whether it is a script or data, whose values may mention etcdctl too. */
     static Format formatOf(String pasted) {

@@ -9,8 +9,8 @@ public final class PastedText {
 
     private static final Pattern JSON_OR_CSV = Pattern.compile("\uFEFF?\\s*+(\\{\\s*+[\"}/]|\\[\\s*+[{\\]]|key,)");
 
-    /** As in {@code ETCDCTL_API=3 etcdctl put a 1}, which is a command and not a setting. */
-    private static final String NO_COMMAND = "(?!(?:export )?[A-Z_]++=[^\\n]*[ /]etcdctl )";
+    /** As in {@code ETCDCTL_API=3 etcdctl put a 1} or {@code k=a; etcdctl put $k 1}, which are commands. */
+    private static final String NO_COMMAND = "(?!(?:export )?(?:[A-Z_]++=|\\w++=\\S*(?:;| &&))[^\\n]*[ /]etcdctl )";
 
     /** A value with escapes, exactly as {@link java.util.Properties} writes it. */
     private static final String ESCAPED =
@@ -26,8 +26,8 @@ public final class PastedText {
     private static final Pattern PROPERTY =
             entry("![^\\n]*+|" + NO_COMMAND + "(?:[^\\s\\\\=:]|\\\\.)++[ \\t]*+=(?:[^\\n\\\\]|\\\\\\r?(?s:.))*+");
 
-    /** An entry with its indented lines. "Run:" before an indented command is an introduction instead. */
-    private static final Pattern YAML_ENTRY = entry("(?!\\p{Lu}[^\\n]*:\\s+(?:\\$ )?etcdctl )"
+    /** An entry with its indented lines. "Run:" or a bullet before the first command is prose instead. */
+    private static final Pattern YAML_ENTRY = entry("(?!(?:\\A|\\p{Lu}[^\\n]*:\\s+)(?:[$-] )?etcdctl )"
             + "(?:---|\\.\\.\\.|[-?:] |(?:\"[^\\n]*\"|'[^\\n]*'|(?:(?!etcdctl |: )[^\\n'\"])+?):(?!\\S))"
             + "[^\\n]*+(?:\\n++[ \\r][^\\n]*+)*+");
 

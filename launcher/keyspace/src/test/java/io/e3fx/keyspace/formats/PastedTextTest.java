@@ -60,6 +60,16 @@ class PastedTextTest {
     void tellsAQuotedCommandFromOneThatRuns() {
         assertThat(PastedText.isData("SEED='sudo etcdctl put a 1'")).isTrue();
         assertThat(PastedText.isData("ETCDCTL_API='3' etcdctl put a 1")).isFalse();
+        assertThat(PastedText.isData("key=/a; etcdctl put $key 1")).isFalse();
+        assertThat(PastedText.isData("key=/a && etcdctl put $key 1")).isFalse();
+        assertThat(PastedText.isData("seed=cd /srv && etcdctl put a 1")).isTrue();
+    }
+
+    @Test
+    void takesABulletedListOfCommandsForNoYaml() {
+        assertThat(PastedText.isData("- etcdctl put a 1\n- etcdctl put b 2")).isFalse();
+        assertThat(PastedText.isData("Run these:\n- etcdctl put a 1")).isFalse();
+        assertThat(PastedText.isData("script:\n- etcdctl put a 1")).isTrue();
     }
 
     @Test

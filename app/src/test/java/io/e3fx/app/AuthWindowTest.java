@@ -74,6 +74,26 @@ class AuthWindowTest extends KitWindow {
                 "denies access");
     }
 
+    @Test
+    void v2UserWhoIsDeniedTheRootOpensAPermittedKey() {
+        cluster.http("PUT", "/v2/keys/team/greeting?value=hello", "");
+        cluster.http("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"s3cret\"}");
+        cluster.http(
+                "PUT", "/v2/auth/roles/team", "{\"role\":\"team\",\"permissions\":{\"kv\":{\"read\":[\"/team/*\"]}}}");
+        cluster.http("PUT", "/v2/auth/users/bob", "{\"user\":\"bob\",\"password\":\"pw\",\"roles\":[\"team\"]}");
+        cluster.http("PUT", "/v2/auth/enable", "");
+        ConnectionSettings bob = access(ApiVersion.V2).withCredentials(new Credentials("bob", "pw"), Accounts.UNKNOWN);
+        driver.robot().interact(() -> wiring.window().openRemote(bob));
+        driver.expect("the denial", () -> driver.showsPartly("denies access"));
+
+        driver.press(KeyCode.SHORTCUT, KeyCode.L);
+        driver.type("/team/greeting");
+        driver.press(KeyCode.ENTER);
+
+        driver.expect(
+                "the value", () -> driver.isUsable("#value") && driver.value().equals("hello"));
+    }
+
     /** Dismisses the sign-in prompt, checks that it does not reopen, and signs in from the banner. */
     private void signInWhenPrompted(ConnectionSettings access, String password, String banner) {
         driver.robot().interact(() -> wiring.window().openRemote(access));

@@ -128,7 +128,10 @@ final class OutageView {
         Optional<Outage> outage = cluster.isStarting() ? Optional.empty() : describe(now);
         outage.ifPresentOrElse(found -> display(found, now), banner::hide);
         boolean isKeyOpen = cluster.editor().stateProperty().get().shown().orElse(null) instanceof KeyRow;
-        replacesKeys.set(outage.isPresent() && cluster.lacksData() && !isKeyOpen);
+        // A v2 user who is denied the start directory can still go to a permitted path.
+        boolean mayReadOtherKeys = now.needsLogin()
+                && now.failure().filter(EtcdException::needsLogin).isEmpty();
+        replacesKeys.set(outage.isPresent() && cluster.lacksData() && !isKeyOpen && !mayReadOtherKeys);
     }
 
     private void display(Outage outage, ConnectionStatus now) {

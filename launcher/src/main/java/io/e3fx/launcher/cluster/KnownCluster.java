@@ -569,12 +569,13 @@ public final class KnownCluster {
     }
 
     /**
-     * Stops members that have no owner: they are either detached, or were paused when their owner exited. Writes no
-     * data, so it works on a full disk.
+     * Stops members that have no owner: they are either detached, or were paused when their owner exited. Also works
+     * on a full disk.
      */
     private String stopWithoutOwner() throws ClusterException, InterruptedException {
         try (FileChannel _ = OwnerLock.tryAcquire(files)) {
             List<ProcessHandle> running = files.runningProcesses();
+            MemberQuota.rememberSize(this);
             files.clearDetached();
             running.forEach(member -> DetachedProcess.requestStop(member, files.detachedMarker()));
             ClusterOpening.awaitExit(running);

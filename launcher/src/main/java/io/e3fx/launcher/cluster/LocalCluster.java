@@ -426,6 +426,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Stops all members concurrently and waits for their processes to exit. */
     public void stop() throws InterruptedException {
+        MemberQuota.rememberSize(new KnownCluster(opening.files().folder()));
         MembersShutdown.stop(allProcesses());
     }
 
@@ -491,6 +492,9 @@ public final class LocalCluster implements AutoCloseable {
         housekeeping.close();
         leaderWatch.interrupt();
         boolean stopsAll = stopsEvenIfDetached || !isDetached();
+        if (stopsAll && !isTemporary) {
+            MemberQuota.rememberSize(new KnownCluster(opening.files().folder()));
+        }
         boolean interrupted = stopsAll && MembersShutdown.stopUninterruptibly(allProcesses());
         client.close();
         deliveries.close();
@@ -614,6 +618,9 @@ public final class LocalCluster implements AutoCloseable {
         if (event instanceof ClusterEvent.Ready && setup.isPending()) {
             signalChange();
             return;
+        }
+        if (event instanceof ClusterEvent.ProcessStarted) {
+            var _ = opening.files().sizeAtStopFile().toFile().delete();
         }
         table.onEvent(event);
         try {

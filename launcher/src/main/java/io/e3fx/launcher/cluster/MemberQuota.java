@@ -2,26 +2,30 @@ package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.admin.SpaceQuota;
-import io.e3fx.files.Folders;
+import io.e3fx.files.AtomicFile;
 import io.e3fx.keyspace.formats.SpooledFile;
+import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.text.Sizes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The v3 quota that a local cluster's members get from their heap and flags. */
-public record MemberQuota(long bytes) {
+/**
+ * The v3 quota that a local cluster's members get from their heap and flags.
+ *
+ * @param compacts whether the members compact their history once less than a quarter of the quota is free
+ */
+public record MemberQuota(long bytes, boolean compacts) {
 
     /** What a member counts for each version of a key, besides its name and value. */
     private static final int VERSION_BYTES = 128;
-
-    /** The smallest version of a leased key takes about 6 bytes in a snapshot, and 185 of the quota. */
-    private static final int MAX_BYTES_PER_FILE_BYTE = 32;
 
     public static MemberQuota of(ClusterSettings settings) {
         return of(settings.memory(), settings.memberFlags());
@@ -36,7 +40,8 @@ public record MemberQuota(long bytes) {
             }
         }
         long ofHeap = MemberMemory.quotaBytes(memory);
-        return new MemberQuota(requested > 0 ? Math.min(requested, ofHeap) : ofHeap);
+        return new MemberQuota(
+                requested > 0 ? Math.min(requested, ofHeap) : ofHeap, NodeCommand.compactsNearQuota(flags));
     }
 
     /** Accepts Go's syntax, as a member does. */
@@ -49,25 +54,42 @@ public record MemberQuota(long bytes) {
     }
 
     /**
-     * Rejects lowering the cluster's quota to this one if its members would then compact their history. Only running
-     * members know their size, so a stopped cluster passes only if its files are too small to matter.
+     * Rejects lowering the cluster's quota to this one if its members would then compact their history. A cluster whose
+     * size is unknown, as after a crash, passes.
      */
     public void requireKeepsData(KnownCluster cluster) throws ClusterException, InterruptedException {
         ClusterStatus status = cluster.readStatus();
-        if (bytes >= of(status.layout().settings()).bytes) {
-            return;
+        if (bytes < of(status.layout().settings()).bytes) {
+            requireKeeps(
+                    cluster.storage(status).quota().map(SpaceQuota::usedBytes).orElseGet(() -> sizeAtStop(cluster)));
         }
-        Optional<SpaceQuota> reported = cluster.storage(status).quota();
-        if (reported.isPresent()) {
-            requireKeeps(reported.get().usedBytes());
-            return;
-        }
-        for (MemberLayout member : status.layout().members()) {
-            if (!keeps(Folders.sizeBytes(member.dataDirectory()) * MAX_BYTES_PER_FILE_BYTE)) {
-                throw new ClusterException(
-                        ClusterRejection.of(ClusterRejection.Reason.QUOTA_UNCHECKED, Sizes.text(bytes)));
+    }
+
+    /** Stores the size of a cluster that is about to stop, because only running members know it. */
+    static void rememberSize(KnownCluster cluster) {
+        try {
+            Optional<SpaceQuota> reported =
+                    cluster.storage(cluster.readStatus()).quota();
+            if (reported.isPresent()) {
+                AtomicFile.write(sizeFile(cluster), Long.toString(reported.get().usedBytes()));
             }
+        } catch (IOException | ClusterException _) {
+            // The size stays unknown.
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
+    }
+
+    private static long sizeAtStop(KnownCluster cluster) {
+        try {
+            return number(Files.readString(sizeFile(cluster)));
+        } catch (IOException _) {
+            return 0;
+        }
+    }
+
+    private static Path sizeFile(KnownCluster cluster) {
+        return new ClusterFiles(cluster.folder()).sizeAtStopFile();
     }
 
     /** Returns the settings with a heap for the snapshot's data, and rejects a quota that would discard its history. */
@@ -78,15 +100,10 @@ public record MemberQuota(long bytes) {
     }
 
     private void requireKeeps(long usedBytes) throws ClusterException {
-        if (!keeps(usedBytes)) {
+        if (compacts && usedBytes > bytes - bytes / 4) {
             throw new ClusterException(ClusterRejection.of(
                     ClusterRejection.Reason.QUOTA_TOO_LOW, Sizes.text(bytes), Sizes.text(usedBytes)));
         }
-    }
-
-    /** Members compact their history once less than a quarter of the quota is free. */
-    private boolean keeps(long usedBytes) {
-        return usedBytes <= bytes - bytes / 4;
     }
 
     /** Rejects a seed whose import would exceed the quota. */

@@ -105,7 +105,7 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
         if (!given.contains("heartbeat-interval") && !given.contains("election-timeout")) {
             flags.addAll(List.of("--heartbeat-interval", HEARTBEAT_MILLIS, "--election-timeout", ELECTION_MILLIS));
         }
-        if (!given.contains("auto-compaction-mode") && !given.contains("auto-compaction-retention")) {
+        if (compactsNearQuota(cluster.settings().memberFlags())) {
             flags.addAll(
                     List.of("--auto-compaction-mode", "revision", "--auto-compaction-retention", RETAINED_REVISIONS));
             flags.add("--auto-compaction-near-quota");
@@ -125,6 +125,12 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
             flags.addAll(List.of("--setup-file", files.setupFile().toString()));
         }
         return flags;
+    }
+
+    /** Whether members with these extra flags get the launcher's defaults for compaction. */
+    static boolean compactsNearQuota(List<String> extraFlags) {
+        List<String> given = extraFlags.stream().map(ExtraFlags::name).toList();
+        return !given.contains("auto-compaction-mode") && !given.contains("auto-compaction-retention");
     }
 
     private static List<String> tlsFlags(String prefix, String name, LocalAccess access, boolean isMutual) {

@@ -40,11 +40,24 @@ class MemberQuotaIT {
                     .hasMessageContaining("too low for the 3");
         }
 
-        ClusterSpec lowered = ClusterSpec.ANY.withMemberFlags(Optional.of(List.of("--quota-backend-bytes=3500000")));
+        ClusterSpec lowered = withFlags("--quota-backend-bytes=3500000");
         assertThatThrownBy(() -> LocalCluster.open(known.folder(), lowered, NodeRuntime.find(), _ -> {}))
-                .hasMessageContaining("only running members know its size");
+                .hasMessageContaining("too low for the 3");
         assertThat(known.readStatus().layout().settings().memberFlags()).isEmpty();
         assertThatThrownBy(() -> FreshStart.check(known, lowered.withSnapshot(new SavedCluster(home.resolve("saved")))))
                 .hasMessageContaining("too low for the 3");
+
+        // The data fits the first quota. With the second, the members do not compact to free space.
+        for (ClusterSpec harmless : List.of(
+                withFlags("--quota-backend-bytes=4300000"),
+                withFlags("--quota-backend-bytes=3500000", "--auto-compaction-retention=0"))) {
+            LocalCluster.open(known.folder(), harmless, NodeRuntime.find(), _ -> {})
+                    .close();
+        }
+        assertThat(known.readStatus().layout().settings().memberFlags()).contains("--quota-backend-bytes=3500000");
+    }
+
+    private static ClusterSpec withFlags(String... flags) {
+        return ClusterSpec.ANY.withMemberFlags(Optional.of(List.of(flags)));
     }
 }

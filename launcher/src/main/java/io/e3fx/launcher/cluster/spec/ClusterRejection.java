@@ -34,8 +34,6 @@ public record ClusterRejection(Reason reason, List<String> values) {
                 + " was deleted"),
         QUOTA_TOO_LOW(
                 "a quota of %s is too low for the %s of keys and history: the members would compact the history; raise --memory or --quota-backend-bytes"),
-        QUOTA_UNCHECKED(
-                "a quota of %s may discard history, and only running members know its size: start the cluster with 'up --detach' and its current settings, then lower the quota"),
         LISTEN_ADDRESS("cannot listen on %s: %s; select another with --listen ADDRESS, or only loopback with --listen"
                 + " 127.0.0.1"),
         LISTEN_FLAG("--%s cannot be a member flag: each member needs its own value; to let containers and other"

@@ -84,7 +84,10 @@ class AuthWindowTest extends KitWindow {
         cluster.http("PUT", "/v2/auth/enable", "");
         ConnectionSettings bob = access(ApiVersion.V2).withCredentials(new Credentials("bob", "pw"), Accounts.UNKNOWN);
         driver.robot().interact(() -> wiring.window().openRemote(bob));
-        driver.expect("the denial", () -> driver.showsPartly("denies access"));
+        driver.advance(Duration.ofSeconds(5));
+        driver.expect("the prompt", () -> driver.hasFocus("#accounts-password"));
+        driver.press(KeyCode.ESCAPE);
+        driver.expect("the dialog is closed", () -> driver.count("#accounts-password") == 0);
 
         driver.press(KeyCode.SHORTCUT, KeyCode.L);
         driver.type("/team/greeting");

@@ -121,6 +121,26 @@ class PreviewModelTest {
     }
 
     @Test
+    void copyThatAddsOnlyAnEmptyV2DirectoryCanBeApplied() throws Exception {
+        here.use(ApiVersion.V2);
+        List.of("/a/same", "/b/same").forEach(key -> here.put(key, "1"));
+        model.show(Optional.of(found(Differences.ofTransfer(transfer(Plan.Kind.COPY)))));
+        assertThat(model.plan()).isEmpty();
+
+        here.cluster().http("PUT", "/v2/keys/a/empty?dir=true", "");
+        model.show(Optional.of(found(Differences.ofTransfer(transfer(Plan.Kind.COPY)))));
+        assertThat(selection()).isEqualTo("Change 1 directory");
+    }
+
+    @Test
+    void emptyV2DirectoryCanBeMovedOntoAnExistingOne() throws Exception {
+        here.use(ApiVersion.V2);
+        List.of("a", "b").forEach(name -> here.cluster().http("PUT", "/v2/keys/" + name + "?dir=true", ""));
+        model.show(Optional.of(found(Differences.ofTransfer(transfer(Plan.Kind.MOVE)))));
+        assertThat(selection()).isEqualTo("Change 1 directory");
+    }
+
+    @Test
     void moveDoesNotPreselectASourceThatHasChangedSinceItWasShown() throws Exception {
         List.of("/a/changed", "/a/same").forEach(key -> here.put(key, "1"));
         long shown = here.node("/a/changed").orElseThrow().modRevision();

@@ -2,7 +2,9 @@ package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.keyspace.destination.Destination;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.Targets;
@@ -299,8 +301,19 @@ public final class Plan implements AutoCloseable {
         KeyTally keys = kind() == Kind.MOVE
                 ? KeyTally.of(Effect.MOVE, created + updated).plus(KeyTally.of(Effect.REPLACE, updated))
                 : KeyTally.of(Effect.CREATE, created).plus(KeyTally.of(Effect.UPDATE, updated));
-        boolean hasKeys = !puts.all().puts().isEmpty();
-        return (hasKeys ? keys : KeyTally.of(Effect.DIRECTORY, count(TargetState.FREE))).plus(deletes.tally());
+        return (keys.equals(KeyTally.NONE) ? directoriesAlone() : keys).plus(deletes.tally());
+    }
+
+    /** Counts the v2 directories that are created or moved although no key is, unless the user has cleared new keys. */
+    private KeyTally directoriesAlone() {
+        if (puts.directories().isEmpty() || !puts.index().rows(TargetState.FREE).isEmpty()) {
+            return KeyTally.NONE;
+        }
+        List<PlanItem<KeyEntry>> skipped = puts().stream()
+                .filter(item -> item.targetState() != TargetState.SAME)
+                .toList();
+        var none = new Destination.Puts(List.of(), skipped, kind() == Kind.MOVE, _ -> Optional.of(Ttl.NONE));
+        return KeyTally.of(Effect.DIRECTORY, targets().otherSteps(none, _ -> {}).size());
     }
 
     /** Returns the size of the puts that the plan would send, and the space that all its writes take. */

@@ -6,6 +6,7 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.run.LogRecord.Span;
 import io.e3fx.keyspace.run.LogRecord.Transaction;
+import io.e3fx.keyspace.task.TaskLabel.Activity;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;
@@ -40,10 +41,17 @@ final class LogFormat {
         return (int) crc.getValue();
     }
 
+    /** Format 1 has no activity for a replacement, which also applies the differences in a preview. */
+    private static Activity stored(Activity activity) {
+        return activity == Activity.REPLACE ? Activity.COMPARE : activity;
+    }
+
     private void record(LogRecord record) {
         switch (record) {
             case LogRecord.Header(var label, var addresses) ->
-                tag('H').text(label.activity().name()).text(label.subject()).text(addresses);
+                tag('H').text(stored(label.activity()).name())
+                        .text(label.subject())
+                        .text(addresses);
             case LogRecord.Steps(var steps) -> tag('S').list(steps, this::step);
             case LogRecord.Directory(var delete, var spans) ->
                 tag('D').bytes(delete.key().bytes())

@@ -338,6 +338,14 @@ class LoggedRunTest {
         assertThat(keys.value("/b/199")).contains("secret");
     }
 
+    @Test
+    void replacementIsStoredAsAnActivityOfFormat1() {
+        LogRecord header = new LogRecord.Header(new TaskLabel(TaskLabel.Activity.REPLACE, "/a"), "");
+        LogRecord known = new LogRecord.Header(new TaskLabel(TaskLabel.Activity.COMPARE, "/a"), "");
+
+        assertThat(LogFormat.frame(header)).isEqualTo(LogFormat.frame(known));
+    }
+
     /** Fills the disk after the first transaction, whose outcome therefore does not reach the file. */
     private TaskReport interruptMove() throws Exception {
         onProgress = done -> isDiskFull = isDiskFull || done > 0;

@@ -18,6 +18,7 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.RecentExports;
+import io.e3fx.app.ui.WriteGate;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.tree.TreePath;
@@ -265,8 +266,7 @@ final class TabHost extends WindowMessages implements PagesHost {
     private String asDestination(ShownCluster cluster, String name) {
         boolean isMarked =
                 workspaceOf(cluster).filter(Workspace::isMarkedAsProduction).isPresent();
-        boolean saysSo =
-                name.equalsIgnoreCase(context.texts().get("production.mark")) || name.equalsIgnoreCase("production");
+        boolean saysSo = WriteGate.saysProduction(name, context.texts());
         return isMarked && !saysSo ? context.texts().get("destination.production", name) : name;
     }
 

@@ -34,8 +34,18 @@ public final class WriteGate {
     public record Production(Supplier<String> name, Optional<String> doubt, Supplier<Window> window, Texts texts) {
 
         String line() {
-            return doubt.orElseGet(() -> texts.get("production.line", name.get()));
+            return doubt.orElseGet(() -> words().get("production.line", name.get()));
         }
+
+        private Texts words() {
+            return saysProduction(name.get(), texts) ? texts.variant("named") : texts;
+        }
+    }
+
+    /** Whether a cluster's name already says what it is, so that a text need not add it. */
+    public static boolean saysProduction(String name, Texts texts) {
+        String word = texts.get("production.mark");
+        return name.regionMatches(/* ignoreCase= */ true, 0, word, 0, word.length());
     }
 
     private static final String SAVE = "review";
@@ -119,7 +129,7 @@ public final class WriteGate {
             // The title names production, so this question needs no line.
             String name = cluster.doubt().isPresent() ? oneKeyName + ".possible" : oneKeyName;
             Form review = new Form(
-                    owner, Icon.SAVE, cluster.texts(), name, cluster.name().get());
+                    owner, Icon.SAVE, cluster.words(), name, cluster.name().get());
             review.widen();
             return review;
         }

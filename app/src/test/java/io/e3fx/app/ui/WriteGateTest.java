@@ -64,6 +64,20 @@ class WriteGateTest {
     }
 
     @Test
+    void clusterNamedProductionIsNotCalledSoTwice(FxRobot robot) {
+        Window owner = robot.listWindows().getLast();
+        var cluster = new WriteGate.Production(() -> "production v3", Optional.empty(), () -> owner, Texts.load());
+        robot.interact(() -> {
+            gate.setProduction(Optional.of(cluster));
+            gate.confirm(Impact.ONE_KEY, "one", this::write);
+        });
+
+        assertThat(cluster.line()).isEqualTo("Changes here go to production v3.");
+        assertThat(robot.lookup("Save this change to production v3?").tryQuery())
+                .isPresent();
+    }
+
+    @Test
     void otherClustersAreNotAsked(FxRobot robot) {
         robot.interact(() -> {
             gate.setProduction(Optional.empty());

@@ -4,6 +4,7 @@ import javafx.geometry.Rectangle2D;
 import javafx.scene.Scene;
 import javafx.scene.control.DialogPane;
 import javafx.stage.Stage;
+import javafx.stage.Window;
 
 /**
  * A dialog pane that keeps its window as tall as its content, up to the height of the screen.
@@ -68,6 +69,11 @@ final class FittedDialogPane extends DialogPane {
                 || stage.getWidth() > screen.getWidth() + 1
                 || (height != before && !isEnlarged)) {
             stage.setHeight(height);
+            if (before > 0 && height > before + MAX_SLACK_PIXELS && stage.getOwner() instanceof Window owner) {
+                // A dialog that has opened in the centre grows upwards rather than past its owner.
+                double lowest = owner.getY() + Math.max(0, owner.getHeight() - height);
+                stage.setY(Math.min(stage.getY(), lowest));
+            }
             Screens.keepInside(stage);
         }
     }

@@ -61,6 +61,23 @@ class FittedDialogPaneTest {
     }
 
     @Test
+    void dialogGrowsUpwardsRatherThanPastItsOwner(FxRobot robot) {
+        Region content = new Region();
+        content.setPrefSize(300, 20);
+        robot.interact(() -> owner.setY(0));
+        Dialog<ButtonType> dialog = FxExtension.onFx(() -> Dialogs.create(owner, "Growing", content));
+        robot.interact(dialog::show);
+        robot.interact(dialog.getDialogPane()::layout);
+        double added = owner.getHeight() - dialog.getHeight() - 10;
+
+        robot.interact(() -> content.setPrefHeight(20 + added));
+        robot.interact(dialog.getDialogPane()::layout);
+
+        assertThat(dialog.getHeight()).isGreaterThan(added);
+        assertThat(dialog.getY() + dialog.getHeight()).isLessThanOrEqualTo(owner.getY() + owner.getHeight());
+    }
+
+    @Test
     void tallDialogIsNeverTallerThanTheScreen(FxRobot robot) {
         double screenHeight = FxExtension.onFx(() -> Screens.boundsOf(owner).getHeight());
         Region content = new Region();

@@ -191,6 +191,7 @@ class FinishingTasksTest extends EditorWindow {
 
         replaceInPreview("same", "other");
         driver.expect("the warning", () -> driver.showsPartly("expiry would change"));
+        assertThat(driver.texts()).contains("1 existing key is detached from its lease if overwritten.");
         assertThat(driver.isUsable("#transfer-place")).isFalse();
         assertThat(driver.isUsable("#differences-table"))
                 .as("the table of a single row")

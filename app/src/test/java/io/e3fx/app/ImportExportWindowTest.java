@@ -20,6 +20,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +126,8 @@ class ImportExportWindowTest extends KitWindow {
         run(AppCommand.EXPORT);
         driver.expect("the keys", () -> driver.shows("2 keys. Read at revision 3."));
         choose("#export-format", FileFormat.CSV);
+        assertThat(boundsOf("#export-names").getMinX())
+                .isGreaterThan(boundsOf("#export-format").getMaxX() + 2);
         Path file = home.resolve("app.csv");
         driver.expect("the table", () -> driver.isUsable("#dialog-action"));
         driver.robot()
@@ -440,5 +444,12 @@ class ImportExportWindowTest extends KitWindow {
 
     private void run(AppCommand command) {
         driver.robot().interact(() -> driver.workspace().run(command));
+    }
+
+    private Bounds boundsOf(String query) {
+        return FxExtension.onFx(() -> {
+            Node node = driver.robot().lookup(query).query();
+            return node.localToScene(node.getLayoutBounds());
+        });
     }
 }

@@ -91,10 +91,10 @@ final class ExportDialog extends RequestDialog {
             append(paths(keys.paths(), texts));
         }
         append(
-                Nodes.row("differences-totals", field(texts.get("export.format"), format), namesField),
+                Nodes.row("connect-row", field(texts.get("export.format"), format), namesField),
                 field(texts.get("export.place"), destination),
                 objects,
-                Nodes.row("differences-totals", ui.id("summary", summary), Nodes.spacer(), lists),
+                Nodes.row("connect-row", ui.id("summary", summary), Nodes.spacer(), lists),
                 losses,
                 ui.field("beginning", preview, "code-input"));
         ui.id("copy", addButton(ui.text("copy"), this::copy)).disableProperty().bind(action().disableProperty());

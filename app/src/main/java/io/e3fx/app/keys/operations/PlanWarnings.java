@@ -70,7 +70,7 @@ public final class PlanWarnings {
         int changed = plan.changedLeaseCount();
         int modified = plan.modifiedRows().cardinality();
         int lost = plan.lostBytesRows().cardinality();
-        boolean isChangeExplained = changed == plan.leasesNeedingConsent().taken();
+        boolean isChangeExplained = changed == plan.leasesNeedingConsent().taken() || changed == detached;
         int kept = plan.keptTtlCount();
         int ignored = plan.ignoredTtlCount();
         return texts.join(

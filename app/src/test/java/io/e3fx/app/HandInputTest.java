@@ -178,6 +178,19 @@ class HandInputTest extends EditorWindow {
         driver.expect("the caret", () -> ((TextField) node("#new-path")).getAnchor() < path.length());
     }
 
+    @Test
+    void slipInADoubleClickKeepsTheWholeWordSelected() {
+        driver.choose(AppCommand.NEW_KEY);
+        String word = "wide".repeat(12);
+        driver.enter("#new-path", word);
+        Point2D place = FxExtension.onFx(() -> driver.robot().point("#new-path").query());
+
+        clickWhile(place, () -> {});
+        driver.robot().interact(() -> Hand.pressAgain(place).release());
+
+        assertThat(((TextField) node("#new-path")).getSelectedText()).isEqualTo(word);
+    }
+
     /** Presses the keys, and lets the last one repeat three times. */
     private void hold(KeyCode... keys) {
         driver.robot().interact(() -> Stream.of(keys).forEach(Hand.robot()::keyPress));

@@ -84,7 +84,7 @@ final class DoubleClicks {
             isDropping = first != null && nanoTime.getAsLong() - endNanos < 0 && !first.isOnSameControl(press);
             first = isDropping ? first : press;
         }
-        return !isDropping;
+        return !isDropping && !isSlip(event);
     }
 
     /** Call this after the app has handled an event, so that a slow action does not end the double click. */
@@ -97,6 +97,13 @@ final class DoubleClicks {
     /** Makes the next click a first one. */
     void interrupt() {
         first = null;
+    }
+
+    /** A text field would cut the word that a double click has selected at the pointer. */
+    private static boolean isSlip(MouseEvent event) {
+        return event.getEventType().equals(MouseEvent.MOUSE_DRAGGED)
+                && event.getClickCount() > 1
+                && event.isStillSincePress();
     }
 
     private static Point2D placeOf(MouseEvent event) {

@@ -89,8 +89,7 @@ final class KeysSplit extends SplitPane {
         toggle.setId("details-toggle");
         toggle.getStyleClass().addAll("tool-name", "flat");
         toggle.selectedProperty().bindBidirectional(detailsShown);
-        // It keeps its space. Otherwise the bar's height would change, and JavaFX would not repaint the button's top
-        // edge.
+        // It keeps its space, so that the bar's height does not change.
         toggle.visibleProperty().bind(hasDetails);
         return toggle;
     }

@@ -359,6 +359,16 @@ class ImportExportWindowTest extends KitWindow {
     }
 
     @Test
+    void importClaimsNothingAboutKeysThatItHasNotRead() throws Exception {
+        List.of("/app/host", "/app/port", "/app/added").forEach(key -> put(key, "1"));
+        connect();
+        run(AppCommand.IMPORT);
+        preview("app.yaml", "/app:\n  host: 1\n  port: 1\n");
+
+        assertThat(driver.texts()).contains("The destination already has these keys and values.");
+    }
+
+    @Test
     void exportMentionsTheOtherKeyspaceOnlyIfItHasKeys() {
         cluster.http("PUT", "/v2/keys/a", "value=1");
         openPage(ApiVersion.V2);

@@ -55,6 +55,7 @@ class JsonFieldsIT {
         Path folder = ClusterFixture.prepare(clusters.resolve("default"));
         collectShapesWithBusyPort();
         collectStatusOfExposedCluster(clusters.resolve("exposed"));
+        collectStatusAfterRemoval(clusters.resolve("shrunk"));
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
             cluster.start();
             cluster.awaitReady(TIMEOUT);
@@ -105,6 +106,30 @@ class JsonFieldsIT {
                 "status",
                 JsonShape.of(CommandRun.of(home, "status", "exposed", "--json").out()),
                 JsonShape::and);
+    }
+
+    /** Another client removes a member, so that {@code removedMembers} has an item. */
+    private void collectStatusAfterRemoval(Path folder) throws Exception {
+        try (LocalCluster cluster = LocalCluster.open(ClusterFixture.prepare(folder, 2), NodeRuntime.find(), _ -> {})) {
+            cluster.start();
+            cluster.awaitReady(TIMEOUT);
+            String id;
+            try (V2Client client =
+                    new V2Client(List.of(cluster.layout().member("etcd2").endpoint()))) {
+                id = client.stats().value().id();
+            }
+            String endpoints = "--endpoints=" + cluster.layout().member("etcd1").endpoint();
+            // Like etcd, the members reject a removal until they have been connected for some seconds.
+            ClusterFixture.await("the removal", TIMEOUT, () -> {
+                var _ = CommandRun.of(home, "ctl", endpoints, "member", "remove", id);
+                return cluster.layout().isRemoved("etcd2");
+            });
+            shapes.merge(
+                    "status",
+                    JsonShape.of(
+                            CommandRun.of(home, "status", "shrunk", "--json").out()),
+                    JsonShape::and);
+        }
     }
 
     /** Occupies a port, so that {@code doctor} reports a problem. */

@@ -65,7 +65,7 @@ public record JsonShape(Map<String, Set<String>> types) {
                 names.add(name);
                 parser.nextToken();
                 String field = path.isEmpty() ? name : path + "." + name;
-                types.computeIfAbsent(field, _ -> new TreeSet<>()).add(type(parser, field));
+                types.computeIfAbsent(field, _ -> new TreeSet<>()).addAll(type(parser, field));
             }
             List<String> before = objects.putIfAbsent(path, names);
             if (before != null && !before.equals(names)) {
@@ -73,27 +73,29 @@ public record JsonShape(Map<String, Set<String>> types) {
             }
         }
 
-        private String type(JsonParser parser, String field) {
+        private Set<String> type(JsonParser parser, String field) {
             return switch (parser.currentToken()) {
-                case VALUE_STRING -> "text";
-                case VALUE_NUMBER_INT -> "number";
-                case VALUE_TRUE, VALUE_FALSE -> "boolean";
-                case VALUE_NULL -> "null";
+                case VALUE_STRING -> Set.of("text");
+                case VALUE_NUMBER_INT -> Set.of("number");
+                case VALUE_TRUE, VALUE_FALSE -> Set.of("boolean");
+                case VALUE_NULL -> Set.of("null");
                 case START_ARRAY -> list(parser, field);
                 case START_OBJECT -> {
                     object(parser, field);
-                    yield "object";
+                    yield Set.of("object");
                 }
                 default -> throw new AssertionError(field + " is " + parser.currentToken());
             };
         }
 
-        private String list(JsonParser parser, String field) {
-            String type = "list";
+        /** An empty list does not reveal its type. */
+        private Set<String> list(JsonParser parser, String field) {
+            Set<String> type = new TreeSet<>();
             while (parser.nextToken() != JsonToken.END_ARRAY) {
                 if (parser.currentToken() == JsonToken.VALUE_STRING) {
-                    type = "list of text";
+                    type.add("list of text");
                 } else {
+                    type.add("list");
                     object(parser, field + "[]");
                 }
             }

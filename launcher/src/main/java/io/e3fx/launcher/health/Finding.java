@@ -191,7 +191,12 @@ public sealed interface Finding {
     }
 
     /** These members were added and have never started. */
-    record Unstarted(List<String> members, boolean areLearners) implements Finding {}
+    record Unstarted(List<String> members, boolean areLearners) implements Finding {
+        @Override
+        public Severity severity() {
+            return areLearners ? Severity.INFO : Severity.WARNING;
+        }
+    }
 
     /** These learners are running or starting, and have not been promoted. */
     record Learners(List<String> members) implements Finding {

@@ -140,6 +140,17 @@ class ObservationsTest {
     }
 
     @Test
+    void unstartedLearnerIsNoWarningButAnUnstartedVoterIs() {
+        ObservedMember added = member("b", ObservedState.UNSTARTED, 0);
+
+        assertThat(poll(member("a", LEADER, 9), added.asLearner()))
+                .contains(new Finding.Unstarted(List.of("b"), true))
+                .allMatch(finding -> finding.severity() == Severity.INFO);
+        assertThat(poll(member("a", LEADER, 9), added))
+                .anyMatch(finding -> finding instanceof Finding.Unstarted && finding.severity() == Severity.WARNING);
+    }
+
+    @Test
     void slowLinkToALearnerIsNoWarning() {
         String metric = "etcd_network_peer_round_trip_time_seconds";
         ObservedMember learner = member("b", FOLLOWER, 9).asLearner();

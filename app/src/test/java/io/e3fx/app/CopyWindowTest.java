@@ -150,6 +150,7 @@ class CopyWindowTest extends KitWindow {
         driver.copyToOtherCluster();
         driver.expect("the preview", () -> driver.shows("Copy 1 key") && driver.isUsable("#production-line"));
         assertThat(driver.workspace()).isSameAs(production);
+        assertThat(driver.showsPartly("The selected key")).isFalse();
         driver.enter("#transfer-place", "/mine/b");
         driver.selectOtherCluster();
         assertThat(driver.isUsable("#production-line")).isFalse();

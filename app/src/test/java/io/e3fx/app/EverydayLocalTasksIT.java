@@ -85,7 +85,7 @@ class EverydayLocalTasksIT {
         driver.reveal("/greeting");
         driver.await("the value", () -> driver.value().equals("good-morning"));
         driver.copyToOtherCluster();
-        driver.await("the preview", () -> driver.shows("The selected key.") && driver.isLive(ApiVersion.V2));
+        driver.await("the preview", () -> driver.shows("Copy 1 key") && driver.isLive(ApiVersion.V2));
         confirm();
         driver.awaitCluster(
                 "the key is back", () -> driver.get(greeting("default")).contains("good-morning"));

@@ -371,7 +371,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
             @Override
             public String note(Plan plan, Texts messages) {
-                return scope.describe(messages);
+                return scope.isDirectory() ? scope.describe(messages) : "";
             }
         };
     }

@@ -73,7 +73,10 @@ record Proofs(ObservedCluster cluster, HealthHistory history, Evidence evidence,
     /** A busy cluster's members are never seen at one index, so there the survey compares them by ordered reads. */
     private boolean revisionsAgree() {
         if (cluster.upCount() < 2) {
-            return cluster.members().size() == 1 && !cluster.isGrpcProxy();
+            long started = cluster.members().stream()
+                    .filter(member -> member.observedState() != ObservedMember.ObservedState.UNSTARTED)
+                    .count();
+            return started == 1 && !cluster.isGrpcProxy();
         }
         Set<Optional<HealthHistory.Position>> positions =
                 up().map(HealthHistory.Position::of).collect(Collectors.toSet());

@@ -24,6 +24,7 @@ import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.Finding.Check;
 import io.e3fx.launcher.health.Finding.Severity;
 import io.e3fx.launcher.health.FindingText;
+import io.e3fx.launcher.health.HealthCheck;
 import io.e3fx.launcher.health.HealthHistory;
 import io.e3fx.launcher.health.KnownCause;
 import io.e3fx.launcher.health.MemberCertificates;
@@ -32,6 +33,7 @@ import io.e3fx.launcher.health.MemberQuotas;
 import io.e3fx.launcher.health.Observations;
 import io.e3fx.launcher.health.ProcessHistory;
 import io.e3fx.launcher.health.Scrape;
+import io.e3fx.launcher.health.Verdict;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +63,7 @@ class ObservationsTest {
     private long bytes = 799;
     private long bytesInUse = 100;
     private long term = 2;
+    private Verdict verdict = new Verdict(List.of(), Set.of());
     private final Map<String, KnownCause> causes = new HashMap<>();
     private final Map<String, String> metrics = new HashMap<>();
     private final Map<String, MemberFacts> facts = new HashMap<>();
@@ -146,6 +150,7 @@ class ObservationsTest {
         assertThat(poll(member("a", LEADER, 9), added.asLearner()))
                 .contains(new Finding.Unstarted(List.of("b"), true))
                 .allMatch(finding -> finding.severity() == Severity.INFO);
+        assertThat(verdict.result(HealthCheck.REVISIONS)).isEqualTo(Verdict.Result.PASSED);
         assertThat(poll(member("a", LEADER, 9), added))
                 .anyMatch(finding -> finding instanceof Finding.Unstarted && finding.severity() == Severity.WARNING);
     }
@@ -471,10 +476,10 @@ class ObservationsTest {
                             process.with(scrape),
                             MemberFacts.Presence.RESPONDING));
         }
-        List<Finding> findings = new Observations(
+        verdict = new Observations(
                         cluster, history, facts, Evidence.NONE, causes, client.map(ObservationsTest::chain), false, now)
-                .verdict()
-                .findings();
+                .verdict();
+        List<Finding> findings = verdict.findings();
         for (Finding finding : findings) {
             FindingText text = FindingText.of(finding, now, Texts.load()::get);
             assertThat(List.of(text.title(), text.remedy())).noneMatch(words -> words.isEmpty() || words.contains("{"));

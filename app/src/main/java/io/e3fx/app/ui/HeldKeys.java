@@ -1,6 +1,8 @@
 package io.e3fx.app.ui;
 
 import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import javafx.event.EventTarget;
 import javafx.scene.AccessibleRole;
@@ -21,6 +23,8 @@ final class HeldKeys {
 
     /** On macOS, JavaFX invents a release after each press with Command. Only their rate then reveals the repeats. */
     private static final Duration MAX_REPEAT_INTERVAL = Duration.ofMillis(110);
+
+    private static final Set<KeyCode> NEXT_MATCH = Set.of(KeyCode.F3, KeyCode.F7);
 
     private final LongSupplier nanoTime;
     private @Nullable KeyEvent first;
@@ -77,20 +81,24 @@ final class HeldKeys {
         if (typesCharacter || moves(press)) {
             return true;
         }
-        boolean isInSameText =
-                target.equals(press.getTarget()) && (isArea(target) || target instanceof TextInputControl);
-        if (press.getCode() == KeyCode.SPACE) {
-            return isInSameText;
+        boolean isText = isArea(target) || target instanceof TextInputControl;
+        if (isText && target.equals(press.getTarget())) {
+            return editsText(press, target);
         }
-        return TextAction.of(press)
-                .filter(action -> switch (action) {
-                    // Tab moves the focus, until it arrives where it would indent.
-                    case INDENT, OUTDENT -> isInSameText || !isArea(target);
-                    // In a field or a form, Enter submits.
-                    case NEW_LINE -> isInSameText && isArea(target) && !(target instanceof FormArea);
-                    default -> isInSameText;
-                })
-                .isPresent();
+        // Tab moves the focus, until it arrives where it would indent.
+        return press.getCode() == KeyCode.TAB && !isArea(target);
+    }
+
+    private static boolean editsText(KeyEvent press, EventTarget text) {
+        if (press.getCode() == KeyCode.SPACE) {
+            return true;
+        }
+        Optional<TextAction> action = TextAction.of(press);
+        if (action.equals(Optional.of(TextAction.NEW_LINE))) {
+            // In a field or a form, Enter submits.
+            return isArea(text) && !(text instanceof FormArea);
+        }
+        return action.isPresent();
     }
 
     private static boolean isCharacterOf(KeyEvent press, KeyEvent typed) {
@@ -99,13 +107,13 @@ final class HeldKeys {
     }
 
     private static boolean moves(KeyEvent press) {
-        KeyCode code = press.getCode();
-        boolean goesToNextMatch = code == KeyCode.F3 || code == KeyCode.F7;
-        return goesToNextMatch
-                || (code.isNavigationKey() && !press.isAltDown())
-                || TextAction.of(press)
-                        .filter(action -> action.kind() == TextAction.Kind.MOVE)
-                        .isPresent();
+        if (NEXT_MATCH.contains(press.getCode())) {
+            return true;
+        }
+        if (press.getCode().isNavigationKey() && !press.isAltDown()) {
+            return true;
+        }
+        return TextAction.of(press).map(TextAction::kind).equals(Optional.of(TextAction.Kind.MOVE));
     }
 
     private static boolean isArea(EventTarget target) {

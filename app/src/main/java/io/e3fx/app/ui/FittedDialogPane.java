@@ -69,7 +69,9 @@ final class FittedDialogPane extends DialogPane {
                 || stage.getWidth() > screen.getWidth() + 1
                 || (height != before && !isEnlarged)) {
             stage.setHeight(height);
-            if (before > 0 && height > before + MAX_SLACK_PIXELS && stage.getOwner() instanceof Window owner) {
+            Window owner = stage.getOwner();
+            boolean hasGrown = before > 0 && height > before + MAX_SLACK_PIXELS;
+            if (hasGrown && owner != null) {
                 // A dialog that has opened in the centre grows upwards rather than past its owner.
                 double lowest = owner.getY() + Math.max(0, owner.getHeight() - height);
                 stage.setY(Math.min(stage.getY(), lowest));

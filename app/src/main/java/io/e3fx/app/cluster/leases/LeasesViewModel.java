@@ -62,7 +62,7 @@ final class LeasesViewModel implements AutoCloseable {
 
     void grant(Duration ttl, Consumer<Long> done, Consumer<EtcdException> failed) {
         background.change(
-                new ChangeIntent<Long>(ChangeKind.GRANT_LEASE, "", id -> ChangeResult.created(Lease.hexId(id))),
+                new ChangeIntent<Long>(ChangeKind.GRANT_LEASE, "", id -> ChangeResult.applied(Lease.hexId(id))),
                 () -> leases.grant(ttl),
                 done,
                 failed);

@@ -13,9 +13,9 @@ import java.util.Set;
  *
  * @param keyCount the number of changed keys; 0 if there are none, or they were not counted
  * @param revision the last revision or v2 index that it wrote; 0 if there is none, or it is unknown
- * @param created the name of what the cluster has created, if the user could not know it before
+ * @param subject what the cluster has received; replaces the subject of the {@link ChangeIntent}
  */
-public record ChangeResult(Outcome outcome, int keyCount, long revision, Optional<String> created) {
+public record ChangeResult(Outcome outcome, int keyCount, long revision, Optional<String> subject) {
 
     /** The names are stored, so they must not change. */
     public enum Outcome {
@@ -78,7 +78,12 @@ public record ChangeResult(Outcome outcome, int keyCount, long revision, Optiona
         return report.failures().isEmpty() ? Outcome.UNCHANGED : Outcome.FAILED;
     }
 
-    public static ChangeResult created(String name) {
-        return new ChangeResult(Outcome.APPLIED, 0, 0, Optional.of(name));
+    /** Returns this result with the names of what was changed. They never include a value or a password. */
+    public ChangeResult naming(String names) {
+        return new ChangeResult(outcome, keyCount, revision, Optional.of(names));
+    }
+
+    public static ChangeResult applied(String names) {
+        return of(Outcome.APPLIED).naming(names);
     }
 }

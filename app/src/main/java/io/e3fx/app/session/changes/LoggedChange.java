@@ -49,7 +49,7 @@ public record LoggedChange(
                 user,
                 access.api(),
                 kind,
-                result.created().orElse(subject),
+                result.subject().orElse(subject),
                 result.keyCount(),
                 result.revision(),
                 result.outcome());

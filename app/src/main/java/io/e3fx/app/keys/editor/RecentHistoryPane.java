@@ -73,7 +73,12 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
         choices = context.choices();
         this.open = open;
         this.times = times;
-        summaries = new ChangeSummaries<>(new Versions(), Duration.ZERO, background, texts);
+        var source = new ChangeSummaries.Source<>(
+                this::comparableVersions,
+                version -> List.of(version.key(), version.modRevision(), choices.encryption()),
+                this::valuesOf,
+                this::drawRows);
+        summaries = new ChangeSummaries<>(source, Duration.ZERO, background, texts);
         this.revisions = revisions;
         this.reading = new Latest(background);
 
@@ -199,29 +204,15 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
     }
 
     /** The versions whose predecessor has been read. */
-    private final class Versions implements ChangeSummaries.Source<KeyEntry> {
-        @Override
-        public List<KeyEntry> visibleRows() {
-            return versions().subList(0, Math.max(0, versions().size() - 1));
-        }
+    private List<KeyEntry> comparableVersions() {
+        return versions().subList(0, Math.max(0, versions().size() - 1));
+    }
 
-        @Override
-        public Object id(KeyEntry version) {
-            return List.of(version.key(), version.modRevision(), choices.encryption());
-        }
-
-        @Override
-        public Retries.Call<Optional<ChangeSummaries.Values>> values(KeyEntry version) {
-            KeyEntry previous = versions().get(versions().indexOf(version) + 1);
-            EncryptionKeys encryption = choices.encryption();
-            return () -> ChangeSummaries.Values.of(previous.value(), version.value())
-                    .map(both -> both.decrypted(version.key(), encryption));
-        }
-
-        @Override
-        public void redraw() {
-            drawRows();
-        }
+    private Retries.Call<Optional<ChangeSummaries.Values>> valuesOf(KeyEntry version) {
+        KeyEntry previous = versions().get(versions().indexOf(version) + 1);
+        EncryptionKeys encryption = choices.encryption();
+        return () -> ChangeSummaries.Values.of(previous.value(), version.value())
+                .map(both -> both.decrypted(version.key(), encryption));
     }
 
     private String preview(Bytes value) {

@@ -19,7 +19,6 @@ import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.diff.ChangeSummaries;
-import io.e3fx.client.Retries;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
@@ -82,7 +81,9 @@ public final class EventsTool implements Tool {
                 ui.button("selected", Icon.KEY, this::followSelected));
         watched = new WatchedKeysViewModel(
                 marked, this::isFromThisApp, WatchedKeysViewModel.PAUSE, context.background(), context.clock());
-        summaries = new ChangeSummaries<>(new NewestUpdate(), Duration.ZERO, context.background(), context.texts());
+        var source =
+                new ChangeSummaries.Source<>(this::newestUpdate, EventsView::idOf, view::valuesOf, this::notifyUser);
+        summaries = new ChangeSummaries<>(source, Duration.ZERO, context.background(), context.texts());
         cluster.onWatchUpdates(watched::accept);
         missed =
                 new MissedChanges(marked, cluster.keys().top(), cluster.access().revisions(), context.background());
@@ -212,29 +213,11 @@ public final class EventsTool implements Tool {
     }
 
     /** The event that the notification names, if it replaced a value. */
-    private final class NewestUpdate implements ChangeSummaries.Source<ObservedEvent> {
-        @Override
-        public List<ObservedEvent> visibleRows() {
-            return watched.unseenProperty().get().stream()
-                    .limit(1)
-                    .filter(seen -> seen.kind() == ObservedEvent.Kind.CHANGED)
-                    .toList();
-        }
-
-        @Override
-        public Object id(ObservedEvent seen) {
-            return List.of(seen.event().node().path(), seen.event().revision());
-        }
-
-        @Override
-        public Retries.Call<Optional<ChangeSummaries.Values>> values(ObservedEvent seen) {
-            return view.valuesOf(seen);
-        }
-
-        @Override
-        public void redraw() {
-            notifyUser();
-        }
+    private List<ObservedEvent> newestUpdate() {
+        return watched.unseenProperty().get().stream()
+                .limit(1)
+                .filter(seen -> seen.kind() == ObservedEvent.Kind.CHANGED)
+                .toList();
     }
 
     /**

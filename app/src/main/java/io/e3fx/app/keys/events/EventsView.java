@@ -71,8 +71,10 @@ final class EventsView extends BorderPane {
         texts = ui.texts();
         comparison = new ComparisonView(page.context().background(), texts);
         comparison.omitSummary();
+        var source = new ChangeSummaries.Source<>(
+                this::visibleUpdates, EventsView::idOf, this::valuesOf, () -> table().redraw());
         summaries = new ChangeSummaries<>(
-                new Updates(), ChangeSummaries.READ_DELAY, page.context().background(), texts);
+                source, ChangeSummaries.READ_DELAY, page.context().background(), texts);
         table = ui.<ObservedEvent>table("table", "accessible")
                 .column("time", 85, seen -> seen.seenAt().map(TIME::format).orElse(ui.text("earlier")))
                 .hiddenBelow(500)
@@ -134,31 +136,18 @@ final class EventsView extends BorderPane {
         return summary.orElseGet(() -> TreeEntry.of(node(seen)).valuePreview());
     }
 
-    /** The events that replaced a value. */
-    private final class Updates implements ChangeSummaries.Source<ObservedEvent> {
-        @Override
-        public List<ObservedEvent> visibleRows() {
-            return isOnScreen.getValue()
-                    ? table.visibleRows().stream()
-                            .filter(seen -> seen.event().isUpdate())
-                            .toList()
-                    : List.of();
-        }
+    /** The events on screen that replaced a value. */
+    private List<ObservedEvent> visibleUpdates() {
+        return isOnScreen.getValue()
+                ? table.visibleRows().stream()
+                        .filter(seen -> seen.event().isUpdate())
+                        .toList()
+                : List.of();
+    }
 
-        @Override
-        public Object id(ObservedEvent seen) {
-            return List.of(node(seen).path(), seen.event().revision());
-        }
-
-        @Override
-        public Retries.Call<Optional<ChangeSummaries.Values>> values(ObservedEvent seen) {
-            return valuesOf(seen);
-        }
-
-        @Override
-        public void redraw() {
-            table.redraw();
-        }
+    /** Identifies an event without holding its value. */
+    static Object idOf(ObservedEvent seen) {
+        return List.of(node(seen).path(), seen.event().revision());
     }
 
     /** Returns a call that gets the values before and after an update. */

@@ -62,8 +62,10 @@ final class DirectoryHistoryDialog extends PastDialog<PastKeys.Changes> {
         this.showVersions = showVersions;
         revisions = page.session().pastRevisions().orElseThrow();
         reading = new Latest(page.context().background());
+        var source =
+                new ChangeSummaries.Source<>(this::visibleUpdates, KeyChange::of, this::valuesOf, changes::refresh);
         summaries = new ChangeSummaries<>(
-                new Updates(), ChangeSummaries.READ_DELAY, page.context().background(), ui.texts());
+                source, ChangeSummaries.READ_DELAY, page.context().background(), ui.texts());
         comparison = new ComparisonView(page.context().background(), ui.texts());
         resources.add(reading::cancel);
         resources.add(summaries::close);
@@ -186,29 +188,15 @@ final class DirectoryHistoryDialog extends PastDialog<PastKeys.Changes> {
         showVersions.accept(page.cluster().access().locate(change.node().path().key()), change.revision());
     }
 
-    private final class Updates implements ChangeSummaries.Source<Event> {
-        @Override
-        public List<Event> visibleRows() {
-            return Table.visibleRows(changes, changes.getItems()).stream()
-                    .filter(change -> !change.isDelete() && !change.isCreate())
-                    .toList();
-        }
+    private List<Event> visibleUpdates() {
+        return Table.visibleRows(changes, changes.getItems()).stream()
+                .filter(change -> !change.isDelete() && !change.isCreate())
+                .toList();
+    }
 
-        @Override
-        public Object id(Event change) {
-            return KeyChange.of(change);
-        }
-
-        @Override
-        public Retries.Call<Optional<Values>> values(Event change) {
-            EncryptionKeys encryption = page.context().choices().encryption();
-            return () -> Values.of(valueBefore(change), change.node().value())
-                    .map(both -> both.decrypted(change.node().path().key(), encryption));
-        }
-
-        @Override
-        public void redraw() {
-            changes.refresh();
-        }
+    private Retries.Call<Optional<Values>> valuesOf(Event change) {
+        EncryptionKeys encryption = page.context().choices().encryption();
+        return () -> Values.of(valueBefore(change), change.node().value())
+                .map(both -> both.decrypted(change.node().path().key(), encryption));
     }
 }

@@ -83,8 +83,9 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         restoresKeys();
         this.key = key;
         firstSelected = revision;
-        summaries = new ChangeSummaries<>(
-                new Versions(), Duration.ZERO, page.context().background(), ui.texts());
+        var source = new ChangeSummaries.Source<>(
+                () -> Table.visibleRows(changes, changes.getItems()), this::idOf, this::valuesOf, changes::refresh);
+        summaries = new ChangeSummaries<>(source, Duration.ZERO, page.context().background(), ui.texts());
         resources.add(summaries::close);
         addStyleClass("history-dialog");
         this.access = access;
@@ -162,33 +163,18 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                 : change.prevNode().flatMap(KeyNode::value);
     }
 
-    private final class Versions implements ChangeSummaries.Source<Event> {
-        @Override
-        public List<Event> visibleRows() {
-            return Table.visibleRows(changes, changes.getItems());
-        }
+    /** The oldest row gets a summary once older versions have been read. */
+    private Object idOf(Event change) {
+        return List.of(
+                change.revision(),
+                change.revision() == changes.getItems().getLast().revision());
+    }
 
-        /** The oldest row gets a summary once older versions have been read. */
-        @Override
-        public Object id(Event change) {
-            return List.of(
-                    change.revision(),
-                    change.revision() == changes.getItems().getLast().revision());
-        }
-
-        @Override
-        public Retries.Call<Optional<ChangeSummaries.Values>> values(Event change) {
-            var both = ChangeSummaries.Values.of(
-                    previousValue(change), change.node().value());
-            EncryptionKeys encryption = page.context().choices().encryption();
-            return () ->
-                    both.map(values -> values.decrypted(change.node().path().key(), encryption));
-        }
-
-        @Override
-        public void redraw() {
-            changes.refresh();
-        }
+    private Retries.Call<Optional<ChangeSummaries.Values>> valuesOf(Event change) {
+        var both =
+                ChangeSummaries.Values.of(previousValue(change), change.node().value());
+        EncryptionKeys encryption = page.context().choices().encryption();
+        return () -> both.map(values -> values.decrypted(change.node().path().key(), encryption));
     }
 
     @Override

@@ -71,9 +71,11 @@ public final class SaveAllDialog extends RequestDialog {
         this.operations = operations;
         ui = page.controls("saveAll");
         Background background = page.context().background();
-        summaries = new ChangeSummaries<>(new Previews(), Duration.ZERO, background, ui.texts());
-        table = ui.<Preview>table("drafts", "drafts")
-                .keyColumn("key", 300, draft -> draft.key().toString())
+        table = ui.table("drafts", "drafts");
+        var source =
+                new ChangeSummaries.Source<>(table::visibleRows, Preview::key, SaveAllDialog::valuesOf, table::redraw);
+        summaries = new ChangeSummaries<>(source, Duration.ZERO, background, ui.texts());
+        table.keyColumn("key", 300, draft -> draft.key().toString())
                 .column("change", 320, draft -> summaries.of(draft).orElse(""));
         ComparisonView comparison = new ComparisonView(background, ui.texts());
         comparison.omitSummary();
@@ -159,25 +161,7 @@ public final class SaveAllDialog extends RequestDialog {
         };
     }
 
-    private final class Previews implements ChangeSummaries.Source<Preview> {
-        @Override
-        public List<Preview> visibleRows() {
-            return table.visibleRows();
-        }
-
-        @Override
-        public Object id(Preview draft) {
-            return draft.key();
-        }
-
-        @Override
-        public Retries.Call<Optional<ChangeSummaries.Values>> values(Preview draft) {
-            return () -> Optional.of(new ChangeSummaries.Values(draft.before(), draft.after()));
-        }
-
-        @Override
-        public void redraw() {
-            table.redraw();
-        }
+    private static Retries.Call<Optional<ChangeSummaries.Values>> valuesOf(Preview draft) {
+        return () -> Optional.of(new ChangeSummaries.Values(draft.before(), draft.after()));
     }
 }

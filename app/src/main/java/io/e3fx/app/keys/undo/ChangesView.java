@@ -81,9 +81,14 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         List.of(undo, redo).forEach(Nodes::ignoreDoubleClicks);
         resume = ui.button("continue", () -> resumable().ifPresent(actions::resume));
         details = new EntryPane(texts, actions, comparison, model.background());
-        summaries = new ChangeSummaries<>(new Edits(), Duration.ZERO, model.background(), ui.texts());
-        table = ui.<JournalEntry>table("table", "accessible")
-                .column("time", 95, entry -> TIME.format(entry.at().atZone(ZoneId.systemDefault())))
+        table = ui.table("table", "accessible");
+        var edits = new ChangeSummaries.Source<JournalEntry>(
+                () -> table.visibleRows().stream().filter(ChangesView::isEdit).toList(),
+                entry -> List.of(entry.number(), entry.revision()),
+                ChangesView::valuesOf,
+                table::redraw);
+        summaries = new ChangeSummaries<>(edits, Duration.ZERO, model.background(), ui.texts());
+        table.column("time", 95, entry -> TIME.format(entry.at().atZone(ZoneId.systemDefault())))
                 .column(
                         "action",
                         330,
@@ -118,29 +123,10 @@ public final class ChangesView extends BorderPane implements AutoCloseable {
         return !entry.isBusy() && entry.items().size() == 1;
     }
 
-    /** The entries that changed one key. */
-    private final class Edits implements ChangeSummaries.Source<JournalEntry> {
-        @Override
-        public List<JournalEntry> visibleRows() {
-            return table.visibleRows().stream().filter(ChangesView::isEdit).toList();
-        }
-
-        @Override
-        public Object id(JournalEntry entry) {
-            return List.of(entry.number(), entry.revision());
-        }
-
-        @Override
-        public Retries.Call<Optional<ChangeSummaries.Values>> values(JournalEntry entry) {
-            return () -> EntryPane.read(entry, 0)
-                    .filter(change -> change.kind() == Change.Kind.VALUE_CHANGED)
-                    .flatMap(EntryPane::values);
-        }
-
-        @Override
-        public void redraw() {
-            table.redraw();
-        }
+    private static Retries.Call<Optional<ChangeSummaries.Values>> valuesOf(JournalEntry entry) {
+        return () -> EntryPane.read(entry, 0)
+                .filter(change -> change.kind() == Change.Kind.VALUE_CHANGED)
+                .flatMap(EntryPane::values);
     }
 
     /** Shows the journal and selects its newest entry, unless the user has selected an older one. */

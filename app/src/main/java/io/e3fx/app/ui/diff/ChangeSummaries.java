@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -44,18 +46,18 @@ public final class ChangeSummaries<R> implements AutoCloseable {
         }
     }
 
-    /** The list whose rows are summarized. */
-    public interface Source<R> {
-        List<R> visibleRows();
-
-        /** Identifies the row's change, without holding its values. */
-        Object id(R row);
-
-        /** Returns a call that gets the row's values in the background; its result is empty if one is unknown. */
-        Retries.Call<Optional<Values>> values(R row);
-
-        void redraw();
-    }
+    /**
+     * The list whose rows are summarized.
+     *
+     * @param visibleRows returns the rows on screen that can have a summary
+     * @param id identifies a row's change, without holding its values
+     * @param values returns a call that gets a row's values in the background; its result is empty if one is unknown
+     */
+    public record Source<R>(
+            Supplier<List<R>> visibleRows,
+            Function<R, Object> id,
+            Function<R, Retries.Call<Optional<Values>>> values,
+            Runnable redraw) {}
 
     private final Source<R> source;
     private final Duration delay;
@@ -73,7 +75,7 @@ public final class ChangeSummaries<R> implements AutoCloseable {
 
     /** Returns the row's summary if it has one. If that is not known yet, the list is redrawn once it is. */
     public Optional<String> of(R row) {
-        String summary = known.get(source.id(row));
+        String summary = known.get(source.id.apply(row));
         if (summary == null && !isBusy) {
             isBusy = true;
             // The list is being laid out, so its visible rows are known only afterwards.
@@ -86,25 +88,25 @@ public final class ChangeSummaries<R> implements AutoCloseable {
         List<R> seen = missing();
         isBusy = !seen.isEmpty();
         if (isBusy) {
-            work.run(delay, () -> seen.stream().map(source::id).collect(Collectors.toSet()), this::computeNext);
+            work.run(delay, () -> seen.stream().map(source.id).collect(Collectors.toSet()), this::computeNext);
         }
     }
 
     private void computeNext(Set<Object> awaited) {
         Optional<R> next = missing().stream()
-                .filter(row -> awaited.contains(source.id(row)))
+                .filter(row -> awaited.contains(source.id.apply(row)))
                 .findFirst();
         if (next.isEmpty()) {
             await();
             return;
         }
-        Retries.Call<Optional<Values>> values = source.values(next.get());
+        Retries.Call<Optional<Values>> values = source.values.apply(next.get());
         Consumer<String> done = summary -> {
-            known.put(source.id(next.get()), summary);
+            known.put(source.id.apply(next.get()), summary);
             if (known.size() > MAX_CACHED) {
                 known.pollFirstEntry();
             }
-            source.redraw();
+            source.redraw.run();
             computeNext(awaited);
         };
         // After a failure the row shows its value, and selecting it reports the cause.
@@ -117,8 +119,8 @@ public final class ChangeSummaries<R> implements AutoCloseable {
     }
 
     private List<R> missing() {
-        return source.visibleRows().stream()
-                .filter(row -> !known.containsKey(source.id(row)))
+        return source.visibleRows.get().stream()
+                .filter(row -> !known.containsKey(source.id.apply(row)))
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.transport.Tunnel;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -67,202 +68,54 @@ public record ClientOptions(
     }
 
     public ClientOptions withLimits(ClientLimits other) {
-        return new ClientOptions(
-                other,
-                credentials,
-                tls,
-                certificateUser,
-                listener,
-                cluster,
-                writeRule,
-                separator,
-                tunnel,
-                environment,
-                userAgent,
-                headers,
-                passwordGuard,
-                budget);
+        return copy(next -> next.limits = other);
     }
 
     public ClientOptions withCredentials(Credentials user) {
-        return new ClientOptions(
-                limits,
-                Optional.of(user),
-                tls,
-                certificateUser,
-                listener,
-                cluster,
-                writeRule,
-                separator,
-                tunnel,
-                environment,
-                userAgent,
-                headers,
-                passwordGuard,
-                budget);
+        return copy(next -> next.credentials = Optional.of(user));
     }
 
     public ClientOptions withTls(SSLContext context) {
-        return new ClientOptions(
-                limits,
-                credentials,
-                Optional.of(context),
-                certificateUser,
-                listener,
-                cluster,
-                writeRule,
-                separator,
-                tunnel,
-                environment,
-                userAgent,
-                headers,
-                passwordGuard,
-                budget);
+        return copy(next -> next.tls = Optional.of(context));
     }
 
     public ClientOptions withCertificateUser(Optional<String> name) {
-        return new ClientOptions(
-                limits,
-                credentials,
-                tls,
-                name,
-                listener,
-                cluster,
-                writeRule,
-                separator,
-                tunnel,
-                environment,
-                userAgent,
-                headers,
-                passwordGuard,
-                budget);
+        return copy(next -> next.certificateUser = name);
     }
 
     public ClientOptions withListener(RequestListener other) {
-        return new ClientOptions(
-                limits,
-                credentials,
-                tls,
-                certificateUser,
-                other,
-                cluster,
-                writeRule,
-                separator,
-                tunnel,
-                environment,
-                userAgent,
-                headers,
-                passwordGuard,
-                budget);
+        return copy(next -> next.listener = other);
     }
 
     public ClientOptions withCluster(ClusterIdentity identity) {
-        return new ClientOptions(
-                limits,
-                credentials,
-                tls,
-                certificateUser,
-                listener,
-                Optional.of(identity),
-                writeRule,
-                separator,
-                tunnel,
-                environment,
-                userAgent,
-                headers,
-                identity.passwordGuard(),
-                budget);
+        return copy(next -> {
+            next.cluster = Optional.of(identity);
+            next.passwordGuard = identity.passwordGuard();
+        });
     }
 
     public ClientOptions withPasswordGuard(PasswordGuard other) {
-        return new ClientOptions(
-                limits,
-                credentials,
-                tls,
-                certificateUser,
-                listener,
-                cluster,
-                writeRule,
-                separator,
-                tunnel,
-                environment,
-                userAgent,
-                headers,
-                other,
-                budget);
+        return copy(next -> next.passwordGuard = other);
     }
 
     public ClientOptions withWriteRule(WriteRule rule) {
-        return new ClientOptions(
-                limits,
-                credentials,
-                tls,
-                certificateUser,
-                listener,
-                cluster,
-                rule,
-                separator,
-                tunnel,
-                environment,
-                userAgent,
-                headers,
-                passwordGuard,
-                budget);
+        return copy(next -> next.writeRule = rule);
     }
 
     public ClientOptions withTunnel(Optional<Tunnel> other) {
-        return new ClientOptions(
-                limits,
-                credentials,
-                tls,
-                certificateUser,
-                listener,
-                cluster,
-                writeRule,
-                separator,
-                other,
-                environment,
-                userAgent,
-                headers,
-                passwordGuard,
-                budget);
+        return copy(next -> next.tunnel = other);
     }
 
     /** Returns a copy with a new budget, which uses the environment's clock. */
     public ClientOptions withEnvironment(Environment other) {
-        return new ClientOptions(
-                limits,
-                credentials,
-                tls,
-                certificateUser,
-                listener,
-                cluster,
-                writeRule,
-                separator,
-                tunnel,
-                other,
-                userAgent,
-                headers,
-                passwordGuard,
-                new RequestBudget(other.scheduler()));
+        return copy(next -> {
+            next.environment = other;
+            next.budget = new RequestBudget(other.scheduler());
+        });
     }
 
     public ClientOptions withHeaders(Map<String, String> other) {
-        return new ClientOptions(
-                limits,
-                credentials,
-                tls,
-                certificateUser,
-                listener,
-                cluster,
-                writeRule,
-                separator,
-                tunnel,
-                environment,
-                userAgent,
-                Map.copyOf(other),
-                passwordGuard,
-                budget);
+        return copy(next -> next.headers = Map.copyOf(other));
     }
 
     public Scheduler scheduler() {
@@ -270,21 +123,7 @@ public record ClientOptions(
     }
 
     public ClientOptions withSeparator(char other) {
-        return new ClientOptions(
-                limits,
-                credentials,
-                tls,
-                certificateUser,
-                listener,
-                cluster,
-                writeRule,
-                other,
-                tunnel,
-                environment,
-                userAgent,
-                headers,
-                passwordGuard,
-                budget);
+        return copy(next -> next.separator = other);
     }
 
     /**
@@ -292,20 +131,44 @@ public record ClientOptions(
      * faults, from which the default user agent is exempt.
      */
     public ClientOptions asEtcdctl() {
+        return copy(next -> next.userAgent = "e3fx-etcdctl");
+    }
+
+    private ClientOptions copy(Consumer<Copy> change) {
+        Copy next = new Copy();
+        change.accept(next);
         return new ClientOptions(
-                limits,
-                credentials,
-                tls,
-                certificateUser,
-                listener,
-                cluster,
-                writeRule,
-                separator,
-                tunnel,
-                environment,
-                "e3fx-etcdctl",
-                headers,
-                passwordGuard,
-                budget);
+                next.limits,
+                next.credentials,
+                next.tls,
+                next.certificateUser,
+                next.listener,
+                next.cluster,
+                next.writeRule,
+                next.separator,
+                next.tunnel,
+                next.environment,
+                next.userAgent,
+                next.headers,
+                next.passwordGuard,
+                next.budget);
+    }
+
+    /** The components of a copy, which start as those of these options. */
+    private final class Copy {
+        ClientLimits limits = ClientOptions.this.limits;
+        Optional<Credentials> credentials = ClientOptions.this.credentials;
+        Optional<SSLContext> tls = ClientOptions.this.tls;
+        Optional<String> certificateUser = ClientOptions.this.certificateUser;
+        RequestListener listener = ClientOptions.this.listener;
+        Optional<ClusterIdentity> cluster = ClientOptions.this.cluster;
+        WriteRule writeRule = ClientOptions.this.writeRule;
+        char separator = ClientOptions.this.separator;
+        Optional<Tunnel> tunnel = ClientOptions.this.tunnel;
+        Environment environment = ClientOptions.this.environment;
+        String userAgent = ClientOptions.this.userAgent;
+        Map<String, String> headers = ClientOptions.this.headers;
+        PasswordGuard passwordGuard = ClientOptions.this.passwordGuard;
+        RequestBudget budget = ClientOptions.this.budget;
     }
 }

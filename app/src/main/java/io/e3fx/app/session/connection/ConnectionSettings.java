@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
@@ -151,19 +152,7 @@ public record ConnectionSettings(
     }
 
     public ConnectionSettings withEndpoints(List<Endpoint> others) {
-        return new ConnectionSettings(
-                others,
-                credentials,
-                tls,
-                addresses,
-                start,
-                api,
-                cautions,
-                separator,
-                via,
-                metricsUrl,
-                environment,
-                expectedId);
+        return copy(next -> next.endpoints = others);
     }
 
     /**
@@ -179,67 +168,23 @@ public record ConnectionSettings(
                 other.addresses().forEach(address -> mapped.putIfAbsent(address, own));
             }
         }
-        return new ConnectionSettings(
-                selected.addresses(),
-                credentials,
-                tls,
-                new AddressMap(mapped),
-                start,
-                api,
-                cautions,
-                separator,
-                via,
-                metricsUrl,
-                environment,
-                selected.id());
+        return copy(next -> {
+            next.endpoints = selected.addresses();
+            next.addresses = new AddressMap(mapped);
+            next.expectedId = selected.id();
+        });
     }
 
     public ConnectionSettings withTunnel(ProcessTunnel tunnel) {
-        return new ConnectionSettings(
-                endpoints,
-                credentials,
-                tls,
-                addresses,
-                start,
-                api,
-                cautions,
-                separator,
-                Optional.of(tunnel),
-                metricsUrl,
-                environment,
-                expectedId);
+        return copy(next -> next.via = Optional.of(tunnel));
     }
 
     public ConnectionSettings withEnvironment(Environment other) {
-        return new ConnectionSettings(
-                endpoints,
-                credentials,
-                tls,
-                addresses,
-                start,
-                api,
-                cautions,
-                separator,
-                via,
-                metricsUrl,
-                other.forConnection(),
-                expectedId);
+        return copy(next -> next.environment = other.forConnection());
     }
 
     public ConnectionSettings withMetricsUrl(Optional<URI> url) {
-        return new ConnectionSettings(
-                endpoints,
-                credentials,
-                tls,
-                addresses,
-                start,
-                api,
-                cautions,
-                separator,
-                via,
-                url,
-                environment,
-                expectedId);
+        return copy(next -> next.metricsUrl = url);
     }
 
     /** Returns a copy that accepts only this cluster. A local cluster is identified by its directory instead. */
@@ -247,19 +192,7 @@ public record ConnectionSettings(
         if (localId().isPresent()) {
             return this;
         }
-        return new ConnectionSettings(
-                endpoints,
-                credentials,
-                tls,
-                addresses,
-                start,
-                api,
-                cautions,
-                separator,
-                via,
-                metricsUrl,
-                environment,
-                id);
+        return copy(next -> next.expectedId = id);
     }
 
     public ConnectionSettings forAnyCluster() {
@@ -289,52 +222,19 @@ public record ConnectionSettings(
     }
 
     public ConnectionSettings startingAt(TreePath directory) {
-        return new ConnectionSettings(
-                endpoints,
-                credentials,
-                tls,
-                addresses,
-                directory,
-                api,
-                cautions,
-                separator,
-                via,
-                metricsUrl,
-                environment,
-                expectedId);
+        return copy(next -> next.start = directory);
     }
 
     public ConnectionSettings with(ApiVersion other) {
-        return new ConnectionSettings(
-                endpoints,
-                credentials,
-                tls,
-                addresses,
-                start,
-                other,
-                cautions,
-                separator,
-                via,
-                metricsUrl,
-                environment,
-                expectedId);
+        return copy(next -> next.api = other);
     }
 
     /** Returns a copy with another v3 separator and the root as its start directory. */
     public ConnectionSettings withSeparator(char other) {
-        return new ConnectionSettings(
-                endpoints,
-                credentials,
-                tls,
-                addresses,
-                TreePath.ROOT,
-                api,
-                cautions,
-                other,
-                via,
-                metricsUrl,
-                environment,
-                expectedId);
+        return copy(next -> {
+            next.start = TreePath.ROOT;
+            next.separator = other;
+        });
     }
 
     /**
@@ -344,35 +244,14 @@ public record ConnectionSettings(
     public ConnectionSettings withCredentials(Credentials login, Accounts accounts) {
         TreePath directory =
                 api == ApiVersion.V2 && accounts.isEnabled() ? readableDirectory(login.user(), accounts) : start;
-        return new ConnectionSettings(
-                endpoints,
-                Optional.of(login),
-                tls,
-                addresses,
-                directory,
-                api,
-                cautions,
-                separator,
-                via,
-                metricsUrl,
-                environment,
-                expectedId);
+        return copy(next -> {
+            next.credentials = Optional.of(login);
+            next.start = directory;
+        });
     }
 
     public ConnectionSettings withoutCredentials() {
-        return new ConnectionSettings(
-                endpoints,
-                Optional.empty(),
-                tls,
-                addresses,
-                start,
-                api,
-                cautions,
-                separator,
-                via,
-                metricsUrl,
-                environment,
-                expectedId);
+        return copy(next -> next.credentials = Optional.empty());
     }
 
     private TreePath readableDirectory(String user, Accounts accounts) {
@@ -399,19 +278,7 @@ public record ConnectionSettings(
     }
 
     public ConnectionSettings withCautions(Set<WriteCaution> others) {
-        return new ConnectionSettings(
-                endpoints,
-                credentials,
-                tls,
-                addresses,
-                start,
-                api,
-                others,
-                separator,
-                via,
-                metricsUrl,
-                environment,
-                expectedId);
+        return copy(next -> next.cautions = others);
     }
 
     /** Returns the directory whose keys are shown. For v2, its separator is always a slash. */
@@ -550,5 +417,39 @@ public record ConnectionSettings(
      */
     public TreePath path(Key key) {
         return TreePath.of(key.bytes(), separator());
+    }
+
+    private ConnectionSettings copy(Consumer<Copy> change) {
+        Copy next = new Copy();
+        change.accept(next);
+        return new ConnectionSettings(
+                next.endpoints,
+                next.credentials,
+                next.tls,
+                next.addresses,
+                next.start,
+                next.api,
+                next.cautions,
+                next.separator,
+                next.via,
+                next.metricsUrl,
+                next.environment,
+                next.expectedId);
+    }
+
+    /** The components of a copy. They start as the fields, because v2's accessors would lose the v3 start and separator. */
+    private final class Copy {
+        List<Endpoint> endpoints = ConnectionSettings.this.endpoints;
+        Optional<Credentials> credentials = ConnectionSettings.this.credentials;
+        Optional<Tls> tls = ConnectionSettings.this.tls;
+        AddressMap addresses = ConnectionSettings.this.addresses;
+        TreePath start = ConnectionSettings.this.start;
+        ApiVersion api = ConnectionSettings.this.api;
+        Set<WriteCaution> cautions = ConnectionSettings.this.cautions;
+        char separator = ConnectionSettings.this.separator;
+        Optional<ProcessTunnel> via = ConnectionSettings.this.via;
+        Optional<URI> metricsUrl = ConnectionSettings.this.metricsUrl;
+        Environment environment = ConnectionSettings.this.environment;
+        Optional<String> expectedId = ConnectionSettings.this.expectedId;
     }
 }

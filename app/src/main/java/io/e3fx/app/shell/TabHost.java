@@ -169,9 +169,9 @@ final class TabHost extends WindowMessages implements PagesHost {
     }
 
     @Override
-    public Workspace showOtherApi(Workspace page) {
-        ClusterPages pages = pagesOf(page.cluster()).orElseThrow();
-        pages.show(apiOf(page.cluster()).other());
+    public Workspace showOtherApi(ShownCluster cluster) {
+        ClusterPages pages = pagesOf(cluster).orElseThrow();
+        pages.show(apiOf(cluster).other());
         settingsStore.rememberKeyspace(pages.access());
         if (tabs.selected().equals(Optional.of(pages))) {
             tabs.focusPage();
@@ -293,13 +293,13 @@ final class TabHost extends WindowMessages implements PagesHost {
     public void onDestination(Workspace page, CopyDestination destination, Consumer<Workspace> action) {
         pagesOf(destination.tab()).ifPresent(pages -> {
             if (pages.access().api() != destination.access().api()) {
-                showOtherApi(pages.shown());
+                showOtherApi(pages.shown().cluster());
                 pages.forgetAlarms();
             }
             tabs.show(pages.shown().cluster());
             preview(pages.shown(), action, () -> {
                 if (destination.access().api() != apiOf(destination.tab())) {
-                    showOtherApi(pages.shown());
+                    showOtherApi(pages.shown().cluster());
                 }
                 showAgain(page);
             });
@@ -310,7 +310,7 @@ final class TabHost extends WindowMessages implements PagesHost {
         pagesOf(page.cluster())
                 .map(ClusterPages::shown)
                 .filter(shown -> !shown.equals(page))
-                .ifPresent(this::showOtherApi);
+                .ifPresent(shown -> showOtherApi(shown.cluster()));
         tabs.show(page.cluster());
     }
 

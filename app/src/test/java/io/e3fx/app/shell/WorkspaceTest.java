@@ -108,7 +108,7 @@ class WorkspaceTest {
         ClusterViewModel cluster = new ClusterViewModel(
                 opener, MemberActions.none(), new TimelineViewModel(false, context.clock()), context);
         KeyCounts both = new KeyCounts(Map.of(ApiVersion.V2, Optional.empty(), ApiVersion.V3, Optional.empty()));
-        workspace = new Workspace(
+        workspace = Workspace.open(
                 cluster, new SimpleObjectProperty<>(both), settingsStore(context), context, new StubHost(stage));
         stage.setScene(new Scene(workspace, 900, 700));
         stage.show();
@@ -276,7 +276,7 @@ class WorkspaceTest {
         public void showOtherCluster(ShownCluster page, ConnectionSettings access) {}
 
         @Override
-        public Workspace showOtherApi(Workspace page) {
+        public Workspace showOtherApi(ShownCluster cluster) {
             throw new UnsupportedOperationException();
         }
 

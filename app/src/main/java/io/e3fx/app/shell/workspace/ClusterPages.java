@@ -278,7 +278,7 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
                 actions,
                 timeline,
                 own);
-        Workspace page = new Workspace(cluster, counts, settingsStore, cluster.context(), host);
+        Workspace page = Workspace.open(cluster, counts, settingsStore, cluster.context(), host);
         page.visibleProperty().bind(holder.visibleProperty());
         page.safeguard().setOnLock(() -> setCautions(access().cautions()));
         pages.put(access.api(), page);

@@ -39,7 +39,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     private final OperationCommands operations;
     private final Optional<HistoryCommands> history;
     private final WritePermissions permissions;
-    private final Runnable focusValue;
+    private Runnable focusValue = () -> {};
 
     /**
      * Creates the commands for a page.
@@ -51,9 +51,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
             OperationCommands operations,
             JournaledKeys access,
             SearchTool search,
-            WritePermissions permissions,
-            Runnable focusValue) {
-        this.focusValue = focusValue;
+            WritePermissions permissions) {
         this.permissions = permissions;
         this.search = search;
         this.page = page;
@@ -63,7 +61,9 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         history = cluster.session().past().map(_ -> new HistoryCommands(page, operations, access));
     }
 
-    void register(CommandTable table, BorderPane keysPage) {
+    /** Registers the commands. {@code focusValue} focuses the editor, which is built after these commands. */
+    void register(CommandTable table, BorderPane keysPage, Runnable focusValue) {
+        this.focusValue = focusValue;
         history.ifPresent(commands -> commands.register(table, keysPage));
         new CopyCommands(page).register(table);
         SaveAllDialog.register(table, page, access, operations);

@@ -2,6 +2,7 @@ package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.page.CopyDestination;
 import io.e3fx.app.page.PageHost;
+import io.e3fx.app.page.ShownCluster;
 import io.e3fx.launcher.recovery.Backup;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,8 +21,8 @@ public interface PagesHost extends PageHost {
     /** The cut or copied keys, which all tabs share. */
     TreeClipboard clipboard();
 
-    /** Switches the tab of this open page to the other keyspace, and returns that keyspace's page. */
-    Workspace showOtherApi(Workspace page);
+    /** Switches the tab of this open cluster to the other keyspace, and returns that keyspace's page. */
+    Workspace showOtherApi(ShownCluster cluster);
 
     /** The keyspaces of the open clusters, in the order of their tabs. The likeliest API of each comes first. */
     List<CopyDestination> copyDestinations(Workspace source);

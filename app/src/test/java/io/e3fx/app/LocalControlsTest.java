@@ -11,9 +11,12 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
@@ -67,7 +70,7 @@ class LocalControlsTest extends KitWindow {
     }
 
     @Test
-    void logListsSharingAndAnExperimentThatDidNotStart() {
+    void logListsSharingAndAnExperimentThatDidNotStart() throws IOException {
         // The kit's cluster has no folder, which an experiment needs.
         startCluster();
         driver.choose(ExperimentsTool.OPEN);
@@ -77,13 +80,28 @@ class LocalControlsTest extends KitWindow {
         driver.advance(Duration.ofSeconds(10));
         List.copyOf(driver.dialogs()).forEach(driver::cancel);
 
-        driver.choose(AppCommand.KEYS_PAGE);
-        driver.click("My changes");
-        driver.click("Log");
-        driver.click("#changeLog-copy");
+        assertThat(loggedLines()).contains("Kill the leader\t0\t0\tFAILED", "Share with other computers");
+    }
 
-        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
-                .contains("Kill the leader  Failed", "Control local cluster  Share");
+    @Test
+    void logNamesCommandsAsTheMenusDoAndOmitsAStartThatDoesNothing() throws IOException {
+        startCluster();
+        driver.choose(AppCommand.START_LOCAL);
+        driver.advance(Duration.ofSeconds(2));
+        driver.choose(AppCommand.CLIENT_FAULT);
+        driver.click("#dialog-action");
+        driver.advance(Duration.ofSeconds(5));
+        driver.choose(AppCommand.HEAL_ALL);
+        driver.advance(Duration.ofSeconds(5));
+
+        assertThat(loggedLines().lines().skip(1).map(line -> line.split("\t")[4]))
+                .containsExactly("all running members: Client delay +200 ms", "all running members: Heal");
+    }
+
+    private String loggedLines() throws IOException {
+        try (Stream<Path> logs = Files.list(home.resolve("changes"))) {
+            return Files.readString(logs.findFirst().orElseThrow());
+        }
     }
 
     private void cancelProductionQuestion() {

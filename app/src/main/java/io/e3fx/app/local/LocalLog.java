@@ -1,7 +1,9 @@
 package io.e3fx.app.local;
 
+import io.e3fx.app.cluster.members.CommandNames;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeResult;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.WriteGate;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import java.util.List;
@@ -12,42 +14,47 @@ import java.util.stream.Collectors;
 /** Logs the commands for a local cluster, which pass no page's gate and may have no tab. Confined to the FX thread. */
 public final class LocalLog {
 
+    private final CommandNames names;
     private WriteGate.Log log = (_, _) -> _ -> {};
+
+    LocalLog(Texts texts) {
+        names = new CommandNames(texts);
+    }
 
     public void writeTo(WriteGate.Log clusterLog) {
         log = clusterLog;
     }
 
-    /** Notes that the commands start. The result takes their error, if any. */
-    Consumer<Optional<String>> begin(List<ClusterCommand> commands) {
-        return begin(commands.stream().map(LocalLog::describe).collect(Collectors.joining(", ")));
-    }
-
-    Consumer<Optional<String>> begin(String command) {
-        Consumer<ChangeResult> line = log.begin(ChangeKind.LOCAL_COMMAND, command);
-        return problem -> line.accept(
-                ChangeResult.of(problem.isEmpty() ? ChangeResult.Outcome.APPLIED : ChangeResult.Outcome.FAILED));
-    }
-
-    private static String describe(ClusterCommand command) {
-        String target = switch (command) {
-            case ClusterCommand.Start start -> String.join(" ", start.members());
-            case ClusterCommand.Stop stop -> stop.member();
-            case ClusterCommand.Kill kill -> kill.member();
-            case ClusterCommand.Pause pause -> pause.member();
-            case ClusterCommand.Resume resume -> resume.member();
-            case ClusterCommand.Lead lead -> lead.member();
-            case ClusterCommand.Isolate isolate -> isolate.member();
-            case ClusterCommand.Slow slow -> slow.member();
-            case ClusterCommand.Heal heal -> heal.member().orElse("");
-            case ClusterCommand.Add add -> add.name().orElse("") + (add.isLearner() ? " --learner" : "");
-            case ClusterCommand.Promote promote -> promote.member();
-            case ClusterCommand.Remove remove -> remove.member();
-            case ClusterCommand.Wipe wipe -> wipe.member();
-            case ClusterCommand.Inject inject ->
-                inject.fault().kind() + " " + inject.member().orElse("");
-            default -> "";
+    /**
+     * Notes that the commands start. The result takes their error, if any.
+     *
+     * @param done the commands that have completed by then
+     */
+    Consumer<Optional<String>> begin(List<ClusterCommand> commands, List<ClusterCommand> done) {
+        Consumer<ChangeResult> line = line(describe(commands));
+        return problem -> {
+            var outcome = problem.isEmpty() ? ChangeResult.Outcome.APPLIED : ChangeResult.Outcome.PARTIAL;
+            line.accept(
+                    done.isEmpty() ? result(problem) : ChangeResult.of(outcome).naming(describe(done)));
         };
-        return (command.getClass().getSimpleName() + " " + target.strip()).strip();
+    }
+
+    /** Notes that a change of the whole cluster starts. The result takes its error, if any. */
+    Consumer<Optional<String>> begin(String change) {
+        Consumer<ChangeResult> line = line(change);
+        return problem -> line.accept(result(problem));
+    }
+
+    /** If there is nothing to do, there is no line. */
+    private Consumer<ChangeResult> line(String subject) {
+        return subject.isEmpty() ? _ -> {} : log.begin(ChangeKind.LOCAL_COMMAND, subject);
+    }
+
+    private static ChangeResult result(Optional<String> problem) {
+        return ChangeResult.of(problem.isEmpty() ? ChangeResult.Outcome.APPLIED : ChangeResult.Outcome.FAILED);
+    }
+
+    private String describe(List<ClusterCommand> commands) {
+        return commands.stream().map(names::of).collect(Collectors.joining("; "));
     }
 }

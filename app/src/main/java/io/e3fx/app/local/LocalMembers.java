@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.collections.FXCollections;
@@ -241,9 +242,11 @@ public final class LocalMembers implements MemberActions {
     void execute(List<ClusterCommand> commands) {
         // Clear the failure first, so that the same error is shown again if it recurs.
         failure.accept(Optional.empty());
+        LocalState before = state();
         List<String> warned = cluster.warnings();
         inFlight.addAll(commands);
-        Consumer<Optional<String>> logged = cluster.log().begin(commands);
+        List<ClusterCommand> done = new CopyOnWriteArrayList<>();
+        Consumer<Optional<String>> logged = cluster.log().begin(commands, done);
         FaultMeter.Baseline baseline = commands.stream().anyMatch(FaultMeter::canStopWrites)
                 ? meter.startMeasuring()
                 : FaultMeter.Baseline.NONE;
@@ -252,9 +255,11 @@ public final class LocalMembers implements MemberActions {
                     baseline.await();
                     for (ClusterCommand command : commands) {
                         control.execute(command);
+                        done.add(command);
                     }
                 },
                 problem -> {
+                    done.replaceAll(command -> withNewMember(command, before));
                     logged.accept(problem);
                     commands.forEach(inFlight::remove);
                     commandEndedAt = Optional.of(background.scheduler().instant());
@@ -264,6 +269,18 @@ public final class LocalMembers implements MemberActions {
                         failure.accept(blockedStart(commands).or(() -> problem));
                     }
                 });
+    }
+
+    /** The owner chooses the name of a new member. */
+    private ClusterCommand withNewMember(ClusterCommand command, LocalState before) {
+        if (!(command instanceof ClusterCommand.Add add)) {
+            return command;
+        }
+        Optional<String> added = state().members().stream()
+                .map(observed -> observed.member().name())
+                .filter(name -> before.member(name).isEmpty())
+                .findFirst();
+        return new ClusterCommand.Add(added, add.isLearner());
     }
 
     /** Describes what has kept a member from starting. The owner's own message is written for a terminal. */

@@ -42,7 +42,7 @@ public final class LocalViewModel implements AutoCloseable {
         STOP
     }
 
-    private final LocalLog log = new LocalLog();
+    private final LocalLog log;
     private final ClusterControl control;
     private final ClusterTexts texts;
     private final Background background;
@@ -63,6 +63,7 @@ public final class LocalViewModel implements AutoCloseable {
         this.control = control;
         this.texts = texts;
         this.background = background;
+        this.log = new LocalLog(texts.texts());
         this.poll = new LocalStatePoll(control, texts, background);
         this.members = new LocalMembers(this, control, poll, failure::set, texts, background);
         this.experiments = new ExperimentsViewModel(control.folder(), background, texts::message);
@@ -291,7 +292,10 @@ public final class LocalViewModel implements AutoCloseable {
 
     /** Stops the members, and moves the cluster to other ports. {@code done} receives the error, if any. */
     public void move(int firstPort, Consumer<Optional<String>> done) {
-        stopAndChange(() -> ClusterMove.run(new KnownCluster(folder()), firstPort), done);
+        String change = texts.texts().get("localLog.port", Integer.toString(firstPort));
+        stopAndChange(
+                () -> ClusterMove.run(new KnownCluster(folder()), firstPort),
+                log.begin(change).andThen(done));
     }
 
     private void stopAndChange(LocalStatePoll.Change change, Consumer<Optional<String>> done) {

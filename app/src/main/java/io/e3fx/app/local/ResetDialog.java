@@ -128,8 +128,8 @@ public final class ResetDialog extends RequestDialog {
         boolean wasRunning = cluster.state().isRunning();
         Runnable release = backup.take();
         cancelButton().setDisable(true);
-        Consumer<Optional<String>> logged =
-                cluster.log().begin("Reset" + entered.map(file -> " " + file).orElse(""));
+        Consumer<Optional<String>> logged = cluster.log()
+                .begin(entered.map(file -> texts.get("localLog.restore", file)).orElse(texts.get("localLog.reset")));
         cluster.reset(checked, problem -> {
             logged.accept(problem);
             release.run();

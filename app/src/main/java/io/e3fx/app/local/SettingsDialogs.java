@@ -19,10 +19,12 @@ import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.os.OperatingSystem;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 
 /** The dialogs that change the settings of an existing local cluster. They restart a running one. Confined to the FX thread. */
@@ -71,9 +73,34 @@ public record SettingsDialogs(
             }
             checking.run(
                     () -> check(input, before.firstPort()),
-                    store -> configure("Settings", store, done),
+                    store -> configure(changes(before, input), store, done),
                     problem -> done.accept(Optional.of(problem)));
         });
+    }
+
+    /** Names the settings that differ. It omits the values of flags, which may be secret. */
+    private String changes(Input before, Input now) {
+        List<String> changes = new ArrayList<>();
+        if (!now.memory().equals(before.memory())) {
+            String size = now.memory().map(String::valueOf).orElseGet(() -> texts.get("clusterMemory.default"));
+            changes.add(texts.get("localLog.memory", size));
+        }
+        Stream.concat(before.flags().stream(), now.flags().stream())
+                .filter(flag -> before.flags().contains(flag) != now.flags().contains(flag))
+                .map(flag -> flag.split("=", 2)[0])
+                .distinct()
+                .forEach(name -> changes.add(texts.get("localLog.flag", name)));
+        if (now.firstPort() != before.firstPort()) {
+            changes.add(texts.get("localLog.port", Integer.toString(now.firstPort())));
+        }
+        if (!now.access().equals(before.access())) {
+            changes.add(sharing(now.access()));
+        }
+        return String.join("; ", changes);
+    }
+
+    private String sharing(ClusterSpec access) {
+        return texts.get(access.equals(ClusterSpec.ANY.shared()) ? "localLog.share" : "unshareCluster.action");
     }
 
     /** Runs before the members stop, so that a typing error interrupts no client. */
@@ -96,34 +123,27 @@ public record SettingsDialogs(
         if (cluster.isSetToShare()) {
             new SharedAddress(cluster, host, texts).show();
         } else {
-            changeAccess(
-                    "shareCluster",
-                    "Share",
-                    ShareField.effect(OperatingSystem.current(), texts),
-                    ClusterSpec.ANY.shared());
+            changeAccess("shareCluster", ShareField.effect(OperatingSystem.current(), texts), ClusterSpec.ANY.shared());
         }
     }
 
     public void stopSharing() {
         boolean hasAuth = cluster.state().settings().security().auth();
-        changeAccess(
-                "unshareCluster",
-                "Stop sharing",
-                hasAuth ? texts.get("share.keepsAuth") : "",
-                ClusterSpec.ANY.unshared());
+        changeAccess("unshareCluster", hasAuth ? texts.get("share.keepsAuth") : "", ClusterSpec.ANY.unshared());
     }
 
-    private void changeAccess(String name, String command, String effect, ClusterSpec access) {
+    private void changeAccess(String name, String effect, ClusterSpec access) {
         KnownCluster known = new KnownCluster(cluster.folder());
         Form form = new Form(host.window(), Icon.CONNECT, texts, name, cluster.name())
                 .paragraph(effect)
                 .withoutDefaultButton()
                 .focusingCancel();
-        offeringRestart(form, name).submit(done -> configure(command, () -> known.configureAccess(access), done));
+        offeringRestart(form, name)
+                .submit(done -> configure(sharing(access), () -> known.configureAccess(access), done));
     }
 
-    private void configure(String command, LocalStatePoll.Change store, Consumer<Optional<String>> done) {
-        cluster.configure(store, cluster.log().begin(command).andThen(done));
+    private void configure(String changes, LocalStatePoll.Change store, Consumer<Optional<String>> done) {
+        cluster.configure(store, cluster.log().begin(changes).andThen(done));
     }
 
     private Form offeringRestart(Form form, String name) {

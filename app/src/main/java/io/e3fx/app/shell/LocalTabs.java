@@ -85,7 +85,8 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
                             () -> context.background()
                                     .mailbox()
                                     .post(() -> host.warn(context.texts().get("changeLog.notSaved"))));
-            return result -> log.accept(new LoggedChange(at, "", ApiVersion.V3, kind, subject, 0, 0, result.outcome()));
+            return result -> log.accept(new LoggedChange(
+                    at, "", ApiVersion.V3, kind, result.subject().orElse(subject), 0, 0, result.outcome()));
         });
         subscriptions.add(cluster.stateProperty().subscribe(state -> stateChanged(cluster, state)));
         subscriptions.add(

@@ -1,35 +1,28 @@
 package io.e3fx.app.cluster.maintenance;
 
 import io.e3fx.app.cluster.maintenance.MaintenanceViewModel.Action;
-import io.e3fx.app.session.changes.ChangeIntent;
-import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeResult;
+import io.e3fx.app.session.maintenance.ClusterMaintenance.Defragmented;
 import io.e3fx.app.session.maintenance.ClusterMaintenance.Outcome;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.EtcdException;
+import java.util.List;
+import java.util.stream.Collectors;
 
-/** Describes maintenance operations for the connection's log. */
-final class MaintenanceLog {
+/**
+ * Describes the end of a maintenance operation for the connection's log. Used on the operation's thread.
+ *
+ * @param done the members that the operation has defragmented
+ */
+record MaintenanceLog(Action action, String subject, List<Defragmented> done, Texts texts) {
 
-    private MaintenanceLog() {}
-
-    static ChangeIntent<Outcome> intent(Action action, String subject) {
-        ChangeKind kind = switch (action) {
-            case RECLAIM -> ChangeKind.RECLAIM;
-            case COMPACT -> ChangeKind.COMPACT;
-            case DEFRAGMENT -> ChangeKind.DEFRAGMENT;
-            case MOVE_LEADER -> ChangeKind.MOVE_LEADER;
-            case DISARM -> ChangeKind.DISARM;
-            // Reads do not pass the gate.
-            case SNAPSHOT, CHECK -> ChangeKind.OTHER;
-        };
-        return new ChangeIntent<>(kind, subject, outcome -> ChangeResult.of(of(outcome)));
-    }
-
-    private static ChangeResult.Outcome of(Outcome outcome) {
-        return switch (outcome) {
+    ChangeResult result(Outcome outcome) {
+        ChangeResult.Outcome logged = switch (outcome) {
             case Outcome.Done _, Outcome.Disarmed _ -> ChangeResult.Outcome.APPLIED;
             case Outcome.OverQuota _, Outcome.FullLearner _ -> ChangeResult.Outcome.PARTIAL;
-            // The operation may have stopped before its first step, or during any.
-            case Outcome.Cancelled _ -> ChangeResult.Outcome.UNKNOWN;
+            // The user cancels between two steps, but an interruption may end any request.
+            case Outcome.Cancelled _ when Thread.currentThread().isInterrupted() -> ChangeResult.Outcome.UNKNOWN;
+            case Outcome.Cancelled _ -> done.isEmpty() ? ChangeResult.Outcome.UNCHANGED : ChangeResult.Outcome.PARTIAL;
             case Outcome.Unreachable _,
                     Outcome.Checked _,
                     Outcome.NotWritten _,
@@ -37,5 +30,16 @@ final class MaintenanceLog {
                     Outcome.Outdated _,
                     Outcome.Corrupt _ -> ChangeResult.Outcome.UNCHANGED;
         };
+        return done.isEmpty() ? ChangeResult.of(logged) : namingMembers(logged, outcome instanceof Outcome.Disarmed);
+    }
+
+    ChangeResult result(EtcdException failure) {
+        return done.isEmpty() ? ChangeResult.of(failure) : namingMembers(ChangeResult.Outcome.PARTIAL, false);
+    }
+
+    private ChangeResult namingMembers(ChangeResult.Outcome outcome, boolean hasDisarmed) {
+        String members = done.stream().map(Defragmented::member).collect(Collectors.joining(", "));
+        String steps = hasDisarmed ? "maintenance.RECLAIM.loggedWithAlarm" : "maintenance.RECLAIM.logged";
+        return ChangeResult.of(outcome).naming(action == Action.RECLAIM ? texts.get(steps, subject, members) : members);
     }
 }

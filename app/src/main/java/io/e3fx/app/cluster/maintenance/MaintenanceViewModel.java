@@ -1,6 +1,9 @@
 package io.e3fx.app.cluster.maintenance;
 
 import io.e3fx.app.cluster.members.MemberAppearance;
+import io.e3fx.app.session.changes.ChangeIntent;
+import io.e3fx.app.session.changes.ChangeKind;
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
@@ -28,12 +31,11 @@ import io.e3fx.launcher.health.FindingText;
 import io.e3fx.text.Sizes;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -47,13 +49,19 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 final class MaintenanceViewModel {
 
     enum Action {
-        RECLAIM,
-        COMPACT,
-        DEFRAGMENT,
-        SNAPSHOT,
-        MOVE_LEADER,
-        DISARM,
-        CHECK;
+        RECLAIM(ChangeKind.RECLAIM),
+        COMPACT(ChangeKind.COMPACT),
+        DEFRAGMENT(ChangeKind.DEFRAGMENT),
+        SNAPSHOT(ChangeKind.OTHER),
+        MOVE_LEADER(ChangeKind.MOVE_LEADER),
+        DISARM(ChangeKind.DISARM),
+        CHECK(ChangeKind.OTHER);
+
+        private final ChangeKind kind;
+
+        Action(ChangeKind kind) {
+            this.kind = kind;
+        }
 
         /** Whether the operation is read-only. */
         boolean isRead() {
@@ -87,6 +95,9 @@ final class MaintenanceViewModel {
 
     private final ReadOnlyObjectWrapper<Optional<Progress>> progress = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyStringWrapper outcome = new ReadOnlyStringWrapper("");
+
+    /** The members that the running or last operation has defragmented. */
+    private final List<Defragmented> defragmented = new CopyOnWriteArrayList<>();
 
     private volatile boolean isCancelled;
     private List<Alarm> knownAlarms = List.of();
@@ -205,48 +216,46 @@ final class MaintenanceViewModel {
     void compact(long compactRevision) {
         start(
                 Action.COMPACT,
-                Long.toString(compactRevision),
+                upTo(compactRevision),
                 _ -> maintenance.compact(compactRevision),
                 () -> texts.get("maintenance.COMPACT.done", Texts.number(compactRevision)));
     }
 
     /** Compacts to this revision, defragments each member and disarms NOSPACE. */
     void reclaim(long revision) {
-        List<Defragmented> done = Collections.synchronizedList(new ArrayList<>());
         ObservedCluster members = cluster.get();
         start(
                 Action.RECLAIM,
-                Long.toString(revision),
-                monitor -> maintenance.reclaim(members, revision, done, monitor),
-                () -> done.isEmpty()
+                upTo(revision),
+                monitor -> maintenance.reclaim(members, revision, defragmented, monitor),
+                () -> defragmented.isEmpty()
                         ? ""
-                        : texts.get(
-                                "maintenance.RECLAIM.done",
-                                Texts.number(revision),
-                                done.stream().map(this::sizes).collect(Collectors.joining(" "))));
+                        : texts.get("maintenance.RECLAIM.done", Texts.number(revision), sizes(" ")));
+    }
+
+    private String upTo(long revision) {
+        return texts.get("changeLog.upToRevision", Long.toString(revision));
     }
 
     /** Defragments the voters that are connected to the leader. */
     void defragment() {
-        List<Defragmented> done = Collections.synchronizedList(new ArrayList<>());
         ObservedCluster members = cluster.get();
         start(
                 Action.DEFRAGMENT,
                 members().ready().stream().map(ObservedMember::name).collect(Collectors.joining(", ")),
-                monitor -> maintenance.defragment(members, done, monitor),
-                () -> done.stream().map(this::sizes).collect(Collectors.joining("   ")));
+                monitor -> maintenance.defragment(members, defragmented, monitor),
+                () -> sizes("   "));
     }
 
     void defragmentMember(ObservedMember member) {
-        List<Defragmented> done = Collections.synchronizedList(new ArrayList<>());
         ObservedCluster members = cluster.get();
         start(
                 Action.DEFRAGMENT,
                 member.name(),
                 texts.get("maintenance.defragmentMember.title", member.name()),
                 List.of(),
-                monitor -> maintenance.defragmentMember(members, member, done, monitor),
-                () -> done.isEmpty() ? "" : sizes(done.getFirst()));
+                monitor -> maintenance.defragmentMember(members, member, defragmented, monitor),
+                () -> sizes(""));
     }
 
     /** Saves the database in a file. {@code omitsV2Keys} is called in the background, for the result. */
@@ -303,7 +312,7 @@ final class MaintenanceViewModel {
         ObservedCluster members = cluster.get();
         start(
                 Action.MOVE_LEADER,
-                next.name(),
+                members.leader().map(leader -> leader.name() + " → ").orElse("") + next.name(),
                 _ -> maintenance.moveLeader(members, next),
                 () -> texts.get("maintenance.MOVE_LEADER.done", next.name()));
     }
@@ -332,9 +341,18 @@ final class MaintenanceViewModel {
                 kinds.equals(Set.of(Alarm.Kind.NOSPACE)) ? "maintenance.RECLAIM.disarmed" : "maintenance.DISARM.done";
         start(
                 Action.DISARM,
-                alarms.stream().map(alarm -> alarm.kind().name()).distinct().collect(Collectors.joining(", ")),
+                alarms.stream().map(this::withMember).collect(Collectors.joining(", ")),
                 _ -> maintenance.disarm(alarms),
                 () -> texts.get(done));
+    }
+
+    private String withMember(Alarm alarm) {
+        return cluster.get().members().stream()
+                .filter(member -> member.id().equals(alarm.memberId()))
+                .map(member ->
+                        texts.get("maintenance.skipped.member", alarm.kind().name(), member.name()))
+                .findFirst()
+                .orElse(alarm.kind().name());
     }
 
     /** Cancels the operation after its current step. */
@@ -346,7 +364,7 @@ final class MaintenanceViewModel {
     /**
      * Starts an operation.
      *
-     * @param subject what the log names: the revision, members or alarms
+     * @param subject the revision, members or alarms that the operation is meant for
      * @param done describes what was completed, even if the operation stopped early
      */
     private void start(Action action, String subject, Operation work, Supplier<String> done) {
@@ -363,6 +381,7 @@ final class MaintenanceViewModel {
             Operation work,
             Supplier<String> done) {
         this.title = title;
+        defragmented.clear();
         isCancelled = false;
         reportsDisarming = false;
         outcome.set("");
@@ -372,19 +391,32 @@ final class MaintenanceViewModel {
                 progress.set(Optional.of(updates.getLast()));
             }
         });
+        Consumer<Outcome> ended = result -> {
+            reportsDisarming = action == Action.DISARM || result instanceof Outcome.Disarmed;
+            finish(describe(action, result, done, skipped));
+        };
+        Consumer<EtcdException> failed = failure -> finish(
+                failure.is(FailureCause.UNIMPLEMENTED)
+                        ? texts.get("maintenance.none")
+                        : failureMessages.apply(failure) + partialResult(action, done));
+        MaintenanceLog log = new MaintenanceLog(action, subject, defragmented, texts);
         Background runner = action.isRead() ? background.withoutGate() : background;
         runner.change(
-                MaintenanceLog.intent(action, subject),
-                () -> work.run(new Steps(action, steps)),
-                result -> {
-                    reportsDisarming = action == Action.DISARM || result instanceof Outcome.Disarmed;
-                    finish(describe(action, result, done, skipped));
+                new ChangeIntent<>(action.kind, subject, End::line),
+                () -> {
+                    try {
+                        Outcome result = work.run(new Steps(action, steps));
+                        return new End(log.result(result), () -> ended.accept(result));
+                    } catch (EtcdException failure) {
+                        return new End(log.result(failure), () -> failed.accept(failure));
+                    }
                 },
-                failure -> finish(
-                        failure.is(FailureCause.UNIMPLEMENTED)
-                                ? texts.get("maintenance.none")
-                                : failureMessages.apply(failure) + partialResult(action, done)));
+                end -> end.report().run(),
+                failed);
     }
+
+    /** An operation that fails has a line of its own too, because it may have completed some steps. */
+    private record End(ChangeResult line, Runnable report) {}
 
     private void finish(String report) {
         progress.set(Optional.empty());
@@ -453,12 +485,14 @@ final class MaintenanceViewModel {
         return action == Action.DEFRAGMENT || action == Action.RECLAIM ? "   " + done.get() : "";
     }
 
-    private String sizes(Defragmented member) {
-        return texts.get(
-                "maintenance.DEFRAGMENT.done",
-                member.member(),
-                Sizes.text(member.bytesBefore()),
-                Sizes.text(member.bytesAfter()));
+    private String sizes(String separator) {
+        return defragmented.stream()
+                .map(member -> texts.get(
+                        "maintenance.DEFRAGMENT.done",
+                        member.member(),
+                        Sizes.text(member.bytesBefore()),
+                        Sizes.text(member.bytesAfter())))
+                .collect(Collectors.joining(separator));
     }
 
     /** Forwards progress to the FX thread. */

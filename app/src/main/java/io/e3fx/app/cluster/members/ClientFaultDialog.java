@@ -75,8 +75,7 @@ public record ClientFaultDialog(Page page, Consumer<ClusterCommand> send) {
         ClientFault fault = command.fault();
         String name = "clientFault." + fault.kind().name();
         if (!fault.kind().destroysData()) {
-            String target = command.member().orElseGet(() -> page.text("clientFault.allMembers"));
-            String what = page.text("production.memberCommand", target, page.text(name));
+            String what = new CommandNames(page.context().texts()).of(command);
             page.gate().confirm(Impact.NO_KEY, what, () -> send.accept(command));
         } else if (page.safeguard().mayWrite()) {
             String leases =

@@ -41,13 +41,13 @@ final class MemberCommandRunner {
     void run(MemberCommand command, String member) {
         switch (command) {
             case START -> send(new ClusterCommand.Start(List.of(member)));
-            case LEAD -> disrupt(command, member, new ClusterCommand.Lead(member));
-            case STOP -> disrupt(command, member, new ClusterCommand.Stop(member));
-            case KILL -> disrupt(command, member, new ClusterCommand.Kill(member));
-            case PAUSE -> disrupt(command, member, new ClusterCommand.Pause(member));
+            case LEAD -> disrupt(new ClusterCommand.Lead(member));
+            case STOP -> disrupt(new ClusterCommand.Stop(member));
+            case KILL -> disrupt(new ClusterCommand.Kill(member));
+            case PAUSE -> disrupt(new ClusterCommand.Pause(member));
             case RESUME -> send(new ClusterCommand.Resume(member));
-            case ISOLATE -> disrupt(command, member, new ClusterCommand.Isolate(member, FAULT_DURATION));
-            case SLOW -> disrupt(command, member, new ClusterCommand.Slow(member, DELAY, FAULT_DURATION));
+            case ISOLATE -> disrupt(new ClusterCommand.Isolate(member, FAULT_DURATION));
+            case SLOW -> disrupt(new ClusterCommand.Slow(member, DELAY, FAULT_DURATION));
             case CLIENT_FAULT -> new ClientFaultDialog(page, this::send).show(Optional.of(member));
             case HEAL -> send(new ClusterCommand.Heal(Optional.of(member)));
             case LOG -> showLog.accept(member);
@@ -101,9 +101,8 @@ final class MemberCommandRunner {
         });
     }
 
-    private void disrupt(MemberCommand command, String member, ClusterCommand fault) {
-        String what = page.text("production.memberCommand", member, page.text("member." + command));
-        page.gate().confirm(Impact.NO_KEY, what, () -> send(fault));
+    private void disrupt(ClusterCommand fault) {
+        page.gate().confirm(Impact.NO_KEY, new CommandNames(page.context().texts()).of(fault), () -> send(fault));
     }
 
     private void send(ClusterCommand command) {

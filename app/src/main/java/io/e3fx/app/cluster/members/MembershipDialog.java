@@ -223,25 +223,30 @@ final class MembershipDialog extends RequestDialog {
                                         : page.describe(failure)));
     }
 
-    private static ChangeIntent<Outcome> intent(MemberChange change, String name) {
+    private ChangeIntent<Outcome> intent(MemberChange change, String name) {
         ChangeKind logged = switch (change) {
             case MemberChange.Add _ -> ChangeKind.ADD_MEMBER;
             case MemberChange.Promote _ -> ChangeKind.PROMOTE_MEMBER;
             case MemberChange.Update _ -> ChangeKind.UPDATE_MEMBER;
             case MemberChange.Remove _ -> ChangeKind.REMOVE_MEMBER;
         };
-        String subject = Stream.concat(
-                        Stream.of(name, change.id()), change.peerUrls().stream().map(String::valueOf))
+        return new ChangeIntent<>(logged, subject(change, name, change.id()), outcome -> {
+            if (!(outcome instanceof Outcome.Applied(List<Member> members))) {
+                return ChangeResult.of(ChangeResult.Outcome.UNCHANGED);
+            }
+            String id = change instanceof MemberChange.Add
+                    ? members.stream().filter(change::hasUrls).map(Member::id).collect(Collectors.joining())
+                    : change.id();
+            return ChangeResult.applied(subject(change, name, id));
+        });
+    }
+
+    private String subject(MemberChange change, String name, String id) {
+        boolean isLearner = change instanceof MemberChange.Add add && add.isLearner();
+        return Stream.of(name, id, MemberRow.urls(change.peerUrls()), isLearner ? page.text("role.learner") : "")
                 .filter(part -> !part.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(" "));
-        return new ChangeIntent<>(
-                logged,
-                subject,
-                outcome -> ChangeResult.of(
-                        outcome instanceof Outcome.Applied
-                                ? ChangeResult.Outcome.APPLIED
-                                : ChangeResult.Outcome.UNCHANGED));
     }
 
     private void finish(MembershipPlan plan, String typed, Outcome outcome) {

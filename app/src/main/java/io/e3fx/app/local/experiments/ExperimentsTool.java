@@ -134,12 +134,13 @@ public final class ExperimentsTool implements Tool {
             return;
         }
         Experiment experiment = experiments.selectedProperty().get();
-        Runnable start = () -> experiments.start(page.gate().log(ChangeKind.LOCAL_COMMAND, texts.name(experiment)));
+        String name = texts.name(experiment);
+        Runnable start = () -> experiments.start(name, page.gate().log(ChangeKind.LOCAL_COMMAND, name));
         if (experiment != Experiment.WIPE_AND_REJOIN) {
-            page.gate().confirm(Impact.BULK, texts.name(experiment), start);
+            page.gate().confirm(Impact.BULK, name, start);
             return;
         }
-        page.form(Icon.DELETE, "experiments.wipe", texts.name(experiment))
+        page.form(Icon.DELETE, "experiments.wipe", name)
                 .destructive()
                 .writing(page.gate(), Impact.BULK)
                 .confirm(start);

@@ -6,10 +6,10 @@ import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.experiment.Experiment;
 import io.e3fx.launcher.experiment.ExperimentRun;
-import io.e3fx.launcher.experiment.Outcome;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -83,7 +83,7 @@ public final class ExperimentsViewModel {
     }
 
     /** Runs the selected experiment, unless one is running. {@code logged} receives the result for the log of changes. */
-    void start(Consumer<ChangeResult> logged) {
+    void start(String name, Consumer<ChangeResult> logged) {
         if (run.isPresent()) {
             return;
         }
@@ -102,8 +102,9 @@ public final class ExperimentsViewModel {
                 started::run,
                 outcome -> {
                     run = Optional.empty();
-                    reports.computeIfPresent(experiment, (_, report) -> report.ended(outcome));
-                    logged.accept(ChangeResult.of(forLog(outcome)));
+                    Report report = Objects.requireNonNull(reports.get(experiment));
+                    reports.put(experiment, report.ended(outcome));
+                    logged.accept(report.forLog(name, outcome));
                     phase.set(Phase.IDLE);
                 },
                 _ -> {
@@ -113,15 +114,6 @@ public final class ExperimentsViewModel {
                     logged.accept(ChangeResult.of(ChangeResult.Outcome.UNKNOWN));
                     phase.set(Phase.IDLE);
                 });
-    }
-
-    private static ChangeResult.Outcome forLog(Outcome outcome) {
-        return switch (outcome) {
-            case Outcome.Completed _ -> ChangeResult.Outcome.APPLIED;
-            case Outcome.Cancelled _, Outcome.ClusterStopped _ -> ChangeResult.Outcome.PARTIAL;
-            case Outcome.Failed _, Outcome.NotHealed _ -> ChangeResult.Outcome.FAILED;
-            case Outcome.Rejected _ -> ChangeResult.Outcome.UNCHANGED;
-        };
     }
 
     /** Cancels the running experiment, if any. The experiment then removes the faults that it injected. */

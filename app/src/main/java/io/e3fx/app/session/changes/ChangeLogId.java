@@ -1,17 +1,28 @@
 package io.e3fx.app.session.changes;
 
+import io.e3fx.app.session.connection.Address;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.files.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.stream.Collectors;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
-/** Identifies the log of a connection. Immutable. */
-public record ChangeLogId(String fileName) {
+/**
+ * Identifies the log of a connection. Immutable.
+ *
+ * @param formerNames the files in which release 1.9.0 has stored this log; {@code equals} ignores them
+ */
+public record ChangeLogId(String fileName, List<String> formerNames) {
 
     static final String UNSAVED = "address-";
 
     private static final int DIGEST_BYTES = 12;
+
+    ChangeLogId(String fileName) {
+        this(fileName, List.of());
+    }
 
     public static ChangeLogId ofSaved(String name) {
         return of("connection-", name);
@@ -24,9 +35,18 @@ public record ChangeLogId(String fileName) {
 
     /** One address may lead to several clusters in turn, and separate clusters may have one ID. */
     private static ChangeLogId ofUnsaved(ConnectionSettings access) {
-        String addresses =
-                access.storageKeys().stream().map(String::valueOf).sorted().collect(Collectors.joining(","));
-        return of(UNSAVED, access.expectedId().orElse("") + " " + addresses);
+        return new ChangeLogId(
+                fileName(access, address -> address.spelledAs("127.0.0.1")),
+                List.of(
+                        fileName(access, address -> address),
+                        fileName(access, address -> address.spelledAs("localhost"))));
+    }
+
+    private static String fileName(ConnectionSettings access, UnaryOperator<Address> spelling) {
+        List<Address> addresses =
+                access.storageKeys().stream().map(spelling).sorted().toList();
+        return of(UNSAVED, access.expectedId().orElse("") + " " + Address.join(addresses))
+                .fileName();
     }
 
     public static ChangeLogId ofLocal(String localId) {
@@ -37,5 +57,15 @@ public record ChangeLogId(String fileName) {
     private static ChangeLogId of(String prefix, String name) {
         byte[] digest = Digests.sha256().digest(name.getBytes(StandardCharsets.UTF_8));
         return new ChangeLogId(prefix + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES) + ".tsv");
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ChangeLogId id && fileName.equals(id.fileName);
+    }
+
+    @Override
+    public int hashCode() {
+        return fileName.hashCode();
     }
 }

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -52,6 +54,7 @@ public final class ChangeLogs {
     private final Queue<Runnable> steps = new ConcurrentLinkedQueue<>();
     private final AtomicInteger stepCount = new AtomicInteger();
     private final List<Consumer<ChangeLogId>> listeners = new CopyOnWriteArrayList<>();
+    private final Set<String> adopted = ConcurrentHashMap.newKeySet();
 
     // Only the steps use these.
     private final Map<ChangeLogId, List<LoggedChange>> unsaved = new HashMap<>();
@@ -93,7 +96,17 @@ public final class ChangeLogs {
     }
 
     public void read(ChangeLogId id, Consumer<Content> done) {
+        adoptFormerFiles(id);
         submit(() -> done.accept(read(id)));
+    }
+
+    /** Tries each file only once, because one that cannot be deleted would add its lines again. */
+    private void adoptFormerFiles(ChangeLogId id) {
+        for (String name : id.formerNames()) {
+            if (adopted.add(name)) {
+                move(new ChangeLogId(name), id);
+            }
+        }
     }
 
     private Content read(ChangeLogId id) {
@@ -118,6 +131,7 @@ public final class ChangeLogs {
         if (from.equals(to)) {
             return;
         }
+        adoptFormerFiles(from);
         submit(() -> {
             running.replaceAll((_, id) -> id.equals(from) ? to : id);
             Optional.ofNullable(unsaved.remove(from))

@@ -4,6 +4,7 @@ import io.e3fx.client.members.Hosts;
 import io.e3fx.client.transport.Endpoint;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -57,6 +58,14 @@ public record Address(String text) implements Comparable<Address> {
     /** Whether both have the same URL, apart from its case, and the same tunnel. Passwords use this stricter rule. */
     public boolean isSameUrl(Address other) {
         return url().equalsIgnoreCase(other.url()) && tunnel().equals(other.tunnel());
+    }
+
+    /** Returns this address with another host if that is only another spelling of its own, and otherwise unchanged. */
+    public Address spelledAs(String host) {
+        return endpoint()
+                .map(own -> new Address(url().replaceFirst(Pattern.quote("//" + own.host()), "//" + host) + tunnel()))
+                .filter(this::isSamePlace)
+                .orElse(this);
     }
 
     private String url() {

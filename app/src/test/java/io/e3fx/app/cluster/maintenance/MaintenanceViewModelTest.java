@@ -17,6 +17,7 @@ import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.files.SaveTarget;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -34,6 +35,7 @@ import org.testfx.api.FxRobot;
 class MaintenanceViewModelTest {
 
     private final FakeMaintenance members = new FakeMaintenance();
+    private final List<String> lines = new ArrayList<>();
     private MaintenanceViewModel model;
 
     @Test
@@ -74,6 +76,20 @@ class MaintenanceViewModelTest {
         });
     }
 
+    @Test
+    void logNamesTheRevisionAndTheMembersThatWereReached(FxRobot robot) {
+        createModel(robot);
+        robot.interact(() -> model.compact(12));
+        robot.interact(() -> model.moveLeader(member(2, ObservedState.FOLLOWER)));
+        robot.interact(model::defragment);
+        members.failingPort = 1;
+        robot.interact(model::defragment);
+
+        assertThat(lines)
+                .containsExactly(
+                        "up to revision 12 APPLIED", "etcd1 → etcd2 APPLIED", "etcd2, etcd1 APPLIED", "etcd2 PARTIAL");
+    }
+
     private void createModel(FxRobot robot) {
         ObservedCluster cluster = new ObservedCluster(
                 List.of(
@@ -83,11 +99,15 @@ class MaintenanceViewModelTest {
                         member(4, ObservedState.ISOLATED)),
                 Optional.empty());
         Texts texts = Texts.load();
+        Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Platform::runLater));
+        background
+                .gate()
+                .setLog((_, subject) -> result -> lines.add(result.subject().orElse(subject) + " " + result.outcome()));
         robot.interact(() -> {
             model = new MaintenanceViewModel(
                     new ClusterMaintenance(members, members),
                     () -> cluster,
-                    new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Platform::runLater)),
+                    background,
                     texts,
                     new FailureMessages(texts));
         });

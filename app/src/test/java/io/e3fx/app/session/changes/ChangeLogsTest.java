@@ -113,7 +113,7 @@ class ChangeLogsTest {
 
     @Test
     void onlyLogsOfUnsavedConnectionsExpire() throws IOException {
-        ChangeLogId unsaved = ChangeLogId.of(ConnectionSettings.of(Endpoint.parseList("http://127.0.0.1:1")));
+        ChangeLogId unsaved = unsaved("127.0.0.1:1");
         for (ChangeLogId id : List.of(SHOP, unsaved)) {
             add(id, "/a");
             Files.setLastModifiedTime(folder.resolve(id.fileName()), FileTime.from(NOW));
@@ -124,6 +124,27 @@ class ChangeLogsTest {
         logs.sweep(NOW.plus(ChangeLogs.MAX_UNUSED).plusSeconds(1));
         assertThat(subjects(unsaved)).isEmpty();
         assertThat(subjects(SHOP)).hasSize(1);
+    }
+
+    @Test
+    void unsavedClusterHasOneLogForLocalhostAndItsAddress() {
+        // The names that release 1.9.0 gave these logs.
+        add(new ChangeLogId("address-c412f2b46ad577f8aac0d7cf.tsv"), "/by-name");
+        add(new ChangeLogId("address-cde7a2791e6b3e345ed40ca5.tsv"), "/by-number");
+        add(new ChangeLogId("address-8b1cd2e2bca477dda4f6f2ac.tsv"), "/in-capitals");
+
+        assertThat(subjects(unsaved("127.0.0.1:1"))).containsExactlyInAnyOrder("/by-name", "/by-number");
+        add(unsaved("LOCALHOST:1"), "/new");
+        logs.move(unsaved("LOCALHOST:1"), SHOP);
+
+        assertThat(subjects(SHOP)).containsExactlyInAnyOrder("/by-name", "/by-number", "/in-capitals", "/new");
+        assertThat(unsaved("localhost:1"))
+                .isEqualTo(unsaved("127.0.0.1:1"))
+                .isNotIn(unsaved("localhost:2"), unsaved("127.0.0.2:1"));
+    }
+
+    private static ChangeLogId unsaved(String address) {
+        return ChangeLogId.of(ConnectionSettings.of(Endpoint.parseList(address)));
     }
 
     private void add(ChangeLogId id, String subject) {

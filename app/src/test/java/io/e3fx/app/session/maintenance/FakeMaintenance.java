@@ -38,6 +38,9 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
     /** Whether the user's requests are denied. */
     public boolean rejects;
 
+    /** The member whose defragmentation is the first request to be denied. */
+    public int failingPort;
+
     /** The cluster's revision; absent without quorum. */
     public OptionalLong revision = OptionalLong.of(22);
 
@@ -124,6 +127,7 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
 
     @Override
     public void defragment(Endpoint member) throws EtcdException {
+        rejects |= member.port() == failingPort;
         check();
         done.add("defragment " + member.port());
     }

@@ -1,7 +1,10 @@
 package io.e3fx.app.cluster.members;
 
+import static io.e3fx.app.cluster.members.MemberColumn.NAME;
+import static io.e3fx.app.cluster.members.MemberColumn.ROLE;
+
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.text.Font;
@@ -17,12 +20,6 @@ final class MemberColumns {
     private static final double PADDING = 26;
     private static final double HEADER_PADDING = 2;
     private static final double SHORTENED_NAME_WIDTH = 130;
-    private static final int ROLE_GRAPHIC_WIDTH = 35;
-    private static final Map<String, Integer> GRAPHIC_WIDTHS = Map.of("role", ROLE_GRAPHIC_WIDTH, "bytes", 52);
-
-    /** The columns that a narrow table may omit, the most useful first. The member's details have their values too. */
-    private static final List<String> OPTIONAL =
-            List.of("raftIndex", "lag", "address", "bytes", "term", "etcdIndex", "version", "id");
 
     private MemberColumns() {}
 
@@ -33,18 +30,21 @@ final class MemberColumns {
             return;
         }
         // The name and the role always stay. If even they do not fit, a long name is shortened, and then the role.
-        double role = width(column(table, "role"), font);
+        double role = width(table, ROLE, font);
         for (String other : otherRoles) {
-            role = Math.max(role, zoomed(ROLE_GRAPHIC_WIDTH, font) + width(other, font));
+            role = Math.max(role, zoomed(ROLE.graphicWidth(), font) + width(other, font));
         }
         double maxName = Math.max(spare - role, Math.min(spare, zoomed(SHORTENED_NAME_WIDTH, font)));
-        double name = Math.min(width(column(table, "name"), font), maxName);
-        boolean isChanged = resize(column(table, "name"), name);
-        isChanged |= resize(column(table, "role"), Math.min(role, spare - name));
+        double name = Math.min(width(table, NAME, font), maxName);
+        boolean isChanged = resize(column(table, NAME), name);
+        isChanged |= resize(column(table, ROLE), Math.min(role, spare - name));
         spare -= name + role;
-        for (String optional : OPTIONAL) {
+        List<MemberColumn> byRank = MemberColumn.optional()
+                .sorted(Comparator.comparingInt(each -> each.rank))
+                .toList();
+        for (MemberColumn optional : byRank) {
             TableColumn<MemberRow.Cells, ?> column = column(table, optional);
-            double width = width(column, font);
+            double width = width(table, optional, font);
             isChanged |= resize(column, width);
             column.setVisible(width <= spare);
             spare -= column.isVisible() ? width : 0;
@@ -54,9 +54,9 @@ final class MemberColumns {
         }
     }
 
-    private static TableColumn<MemberRow.Cells, ?> column(TableView<MemberRow.Cells> table, String name) {
+    private static TableColumn<MemberRow.Cells, ?> column(TableView<MemberRow.Cells> table, MemberColumn wanted) {
         return table.getColumns().stream()
-                .filter(column -> name.equals(column.getUserData()))
+                .filter(column -> wanted.key.equals(column.getUserData()))
                 .findFirst()
                 .orElseThrow();
     }
@@ -69,12 +69,12 @@ final class MemberColumns {
         return isChanged;
     }
 
-    private static double width(TableColumn<MemberRow.Cells, ?> column, Font font) {
-        double graphic = zoomed(GRAPHIC_WIDTHS.getOrDefault((String) column.getUserData(), 0), font);
+    private static double width(TableView<MemberRow.Cells> table, MemberColumn column, Font font) {
+        double graphic = zoomed(column.graphicWidth(), font);
         Font bold = Font.font(font.getFamily(), FontWeight.BOLD, font.getSize());
-        double full = zoomed(HEADER_PADDING, font) + width(column.getText(), bold);
-        for (MemberRow.Cells row : column.getTableView().getItems()) {
-            full = Math.max(full, graphic + width(String.valueOf(column.getCellData(row)), font));
+        double full = zoomed(HEADER_PADDING, font) + width(column(table, column).getText(), bold);
+        for (MemberRow.Cells row : table.getItems()) {
+            full = Math.max(full, graphic + width(row.text(column), font));
         }
         return full;
     }

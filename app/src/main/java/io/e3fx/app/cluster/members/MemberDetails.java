@@ -11,6 +11,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.text.Sizes;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.beans.value.ObservableValue;
@@ -24,6 +25,10 @@ import javafx.scene.layout.VBox;
 final class MemberDetails extends VBox {
 
     private static final Duration SETUP_INTERVAL = Duration.ofSeconds(5);
+
+    /** The table's columns that have their own place here. The others share the second row. */
+    private static final Set<MemberColumn> PLACED_COLUMNS =
+            Set.of(MemberColumn.DATABASE, MemberColumn.VERSION, MemberColumn.ID, MemberColumn.ADDRESS);
 
     private final ObservableValue<MemberRow> shown;
     private final Controls ui;
@@ -39,14 +44,11 @@ final class MemberDetails extends VBox {
                 stat("bytes", row -> MemberRow.size(row.member().dbSizeBytes())),
                 stat("inUse", row -> MemberRow.size(row.member().dbSizeInUseBytes())),
                 stat("quota", MemberRow::quota),
-                stat("version", MemberRow::version),
+                stat("version", MemberColumn.VERSION::text),
                 stat("latency", MemberRow::latency));
-        stats.addRow(
-                1,
-                stat("term", row -> row.cells().term()),
-                stat("raftIndex", row -> row.cells().raftIndex()),
-                stat("etcdIndex", row -> row.cells().etcdIndex()),
-                stat("lag", row -> row.cells().lag()));
+        MemberColumn.optional()
+                .filter(column -> !PLACED_COLUMNS.contains(column))
+                .forEach(column -> stats.addRow(1, stat(column.key, column::text)));
         GridPane certificates = Nodes.grid(2);
         certificates.addRow(
                 0, stat("certificate", MemberRow::serverExpiry), stat("peerCertificate", MemberRow::peerExpiry));

@@ -33,38 +33,20 @@ record MemberRow(
     static final String NOTHING = "\u2013";
 
     /** What the table shows. It omits what differs in every poll, such as the latency, so equal rows are not redrawn. */
-    record Cells(
-            String id,
-            String name,
-            MemberAppearance appearance,
-            String role,
-            String term,
-            String raftIndex,
-            String etcdIndex,
-            String lag,
-            String database,
-            OptionalDouble usage,
-            String address,
-            String version) {}
+    record Cells(String id, MemberAppearance appearance, OptionalDouble usage, Map<MemberColumn, String> texts) {
+        String text(MemberColumn column) {
+            return texts.getOrDefault(column, NOTHING);
+        }
+    }
 
     Cells cells() {
-        return new Cells(
-                member.id(),
-                member.name(),
-                appearance,
-                role(),
-                current(member.raftTerm()),
-                current(member.raftIndex()),
-                current(member.etcdIndex()),
-                current(lag),
-                database(),
-                usage(),
-                address(),
-                version());
+        Map<MemberColumn, String> all = Stream.of(MemberColumn.values())
+                .collect(Collectors.toUnmodifiableMap(column -> column, column -> column.text(this)));
+        return new Cells(member.id(), appearance, usage(), all);
     }
 
     /** The address that is used or tried from this computer. */
-    private String address() {
+    String address() {
         return member.clientUrl()
                 .map(URI::toString)
                 .orElse(member.route().kind() == MemberRoute.Kind.ADVERTISED ? clientUrls() : NOTHING);
@@ -76,10 +58,6 @@ record MemberRow(
         return member.isLearner() && !appearance.label().equals(learner)
                 ? learner + " \u00b7 " + appearance.label()
                 : appearance.label();
-    }
-
-    String version() {
-        return member.version().orElse(NOTHING);
     }
 
     String clientUrls() {
@@ -114,21 +92,15 @@ record MemberRow(
 
     /** Describes the member with a line for each known value, including those that a narrow table omits. */
     String report() {
-        Cells cells = cells();
-        return Stream.of(
-                        Map.entry("id", cells.id()),
-                        Map.entry("address", cells.address()),
-                        Map.entry("version", cells.version()),
-                        Map.entry("term", cells.term()),
-                        Map.entry("raftIndex", cells.raftIndex()),
-                        Map.entry("etcdIndex", cells.etcdIndex()),
-                        Map.entry("lag", cells.lag()),
-                        Map.entry("bytes", cells.database()),
-                        Map.entry("certificate", serverExpiry()))
+        Stream<MemberColumn> identifying = Stream.of(MemberColumn.ID, MemberColumn.ADDRESS, MemberColumn.VERSION);
+        Stream<Map.Entry<String, String>> columns = Stream.concat(identifying, MemberColumn.optional())
+                .distinct()
+                .map(column -> Map.entry(column.key, column.text(this)));
+        return Stream.concat(columns, Stream.of(Map.entry("certificate", serverExpiry())))
                 .filter(field -> !field.getValue().equals(NOTHING))
                 .map(field -> "\n  "
                         + texts.get("members.chip", texts.get("members.column." + field.getKey()), field.getValue()))
-                .collect(Collectors.joining("", texts.get("members.chip", cells.name(), cells.role()), ""));
+                .collect(Collectors.joining("", texts.get("members.chip", member.name(), role()), ""));
     }
 
     String quota() {

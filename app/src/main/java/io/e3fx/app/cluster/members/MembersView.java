@@ -11,7 +11,6 @@ import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.spec.MembershipChange;
 import io.e3fx.launcher.health.KnownCause;
-import io.e3fx.launcher.health.MemberFacts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -32,9 +31,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
-import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.ProgressBar;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.control.Tooltip;
@@ -113,19 +110,8 @@ public final class MembersView extends VBox {
         startAll = ui.button("startAll", () -> page.host().startLocalCluster(page.cluster()));
         startAll.setId("start-all");
         stopOrStart = Nodes.unshrinkable(new StackPane(stopAll, startAll));
-        table = ui.<Cells>table("table", "title")
-                .keyColumn("name", 75, Cells::name)
-                .column("role", 120, Cells::role, MembersView::decorateRole)
-                .column("term", 70, Cells::term)
-                .revisionColumn("raftIndex", Cells::raftIndex)
-                .revisionColumn("etcdIndex", Cells::etcdIndex)
-                .column("lag", 58, Cells::lag)
-                .column("bytes", 240, Cells::database, MembersView::decorateUsage)
-                .keyColumn("address", 185, Cells::address)
-                .column("version", 80, Cells::version)
-                .column("id", 150, Cells::id)
-                .identifiedBy(Cells::id)
-                .onDoubleClick(_ -> showsDetails.set(true));
+        table = ui.<Cells>table("table", "title").identifiedBy(Cells::id).onDoubleClick(_ -> showsDetails.set(true));
+        Stream.of(MemberColumn.values()).forEach(column -> column.addTo(table));
         table.setRowFactory(_ -> createRow());
         addKeys();
         // The table's own placeholder can be laid out over its header.
@@ -374,22 +360,5 @@ public final class MembersView extends VBox {
         return Stream.of(List.of(details, copy), maintenanceItems.apply(card.member()), membership.items(card.member()))
                 .flatMap(List::stream)
                 .toList();
-    }
-
-    private static void decorateRole(Labeled cell, Cells row) {
-        Label chip = Nodes.label(row.role(), "member-chip");
-        chip.setGraphic(row.appearance().icon().view());
-        row.appearance().style(chip);
-        cell.setGraphic(chip);
-        cell.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
-    }
-
-    private static void decorateUsage(Labeled cell, Cells row) {
-        row.usage().ifPresent(share -> {
-            ProgressBar bar = new ProgressBar(Math.min(1, share));
-            Nodes.toggleStyleClass(bar, "near-quota", share >= MemberFacts.QUOTA_WARNING);
-            Nodes.toggleStyleClass(bar, "at-quota", share >= MemberFacts.QUOTA_CRITICAL);
-            cell.setGraphic(bar);
-        });
     }
 }

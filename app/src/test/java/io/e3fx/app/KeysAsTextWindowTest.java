@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.console.RequestsTool;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CopyCommands.CopyAs;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ class KeysAsTextWindowTest extends KitWindow {
         put("/shop/note", "two words");
         openDirectory(ApiVersion.V3);
         driver.press(KeyCode.SHORTCUT, KeyCode.C);
-        driver.choose(AppCommand.COPY_KEYS);
+        driver.choose(CopyAs.KEYS.command());
         driver.expect("the toast", () -> driver.showsToast("2 etcdctl commands copied"));
         assertThat(clipboard()).isEqualTo("etcdctl put /shop/host db-west\netcdctl put /shop/note 'two words'");
 
@@ -116,7 +117,7 @@ class KeysAsTextWindowTest extends KitWindow {
                 .interact(
                         () -> driver.robot().lookup("#directory-table").query().requestFocus());
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
-        driver.choose(AppCommand.COPY_KEYS);
+        driver.choose(CopyAs.KEYS.command());
         driver.expect("the lines", () -> clipboard().endsWith("/shop/a 1\nETCDCTL_API=2 etcdctl set /shop/b 2"));
 
         String lines = clipboard().replace("/shop", "copy");
@@ -142,7 +143,7 @@ class KeysAsTextWindowTest extends KitWindow {
         driver.expect("the toast", () -> driver.showsToast("Export copied"));
 
         put("/shop/large", "x".repeat(1_000_000));
-        driver.choose(AppCommand.COPY_KEYS);
+        driver.choose(CopyAs.KEYS.command());
         driver.expect("the offer", () -> driver.showsToast("exceeds 1,000,000 characters"));
         driver.click("Export\u2026");
         driver.click("#export-copy");

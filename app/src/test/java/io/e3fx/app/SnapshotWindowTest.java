@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CopyCommands.CopyAs;
 import io.e3fx.app.session.connection.ConnectionWriteRule;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.lease.Lease;
@@ -299,7 +300,7 @@ class SnapshotWindowTest extends KitWindow {
                         "#tool-requests"))
                 .noneMatch(driver::isUsable);
         assertThat(List.of("Live", "snapshot.invalid")).noneMatch(driver::showsPartly);
-        assertThat(List.of(AppCommand.COPY_CURL, AppCommand.EDIT, AppCommand.RECONNECT))
+        assertThat(List.of(CopyAs.CURL.command(), AppCommand.EDIT, AppCommand.RECONNECT))
                 .allMatch(command -> driver.menuItem(command).isDisable());
         ConnectionWriteRule rule = driver.workspace().cluster().session().writeRule();
         rule.allow();

@@ -52,6 +52,8 @@ public record AppCommand(
         RAIL,
         /** The command appears in the Edit menu, below Undo and Redo. */
         EDIT,
+        /** The command is an item of {@link CopyCommands.CopyAs}. */
+        COPY_AS,
         /** The command appears next to the search commands, and in the tree's context menu. */
         FIND,
         /** The command appears in the Cluster menu. */
@@ -116,11 +118,6 @@ public record AppCommand(
             "copyValue", "Shortcut+Shift+C", Place.PAGE, Needs.of(KEYS_SHOWN, SELECTED_VALUE, LOADED_KEY));
     public static final AppCommand SAVE_VALUE =
             new AppCommand("saveValue", Place.PAGE, Needs.of(KEYS_SHOWN, SELECTED_VALUE, LOADED_KEY));
-    public static final AppCommand COPY_CURL = new AppCommand(
-            "copyCurl", "Shortcut+Alt+C", Place.PAGE, Needs.of(LIVE, CURRENT_REVISION, KEYS_SHOWN, SELECTED_PATH));
-    public static final AppCommand COPY_KEYS = new AppCommand("copyKeys", Place.PAGE, Needs.of(Need.READ, KEYS_SHOWN));
-    public static final AppCommand COPY_COMMAND = new AppCommand(
-            "copyCommand", Place.PAGE, Needs.of(LIVE, CURRENT_REVISION, KEYS_SHOWN, SELECTED_PATH, LOADED_KEY));
     public static final AppCommand GO_TO =
             new AppCommand("goTo", Icon.SEARCH, "Shortcut+L", Place.PAGE, Needs.NO_DIALOG);
     public static final AppCommand SHOW_ONLY =

@@ -1,8 +1,16 @@
 package io.e3fx.app.page;
 
+import static io.e3fx.app.page.Needs.Condition.CURRENT_REVISION;
+import static io.e3fx.app.page.Needs.Condition.KEYS_SHOWN;
+import static io.e3fx.app.page.Needs.Condition.LIVE;
+import static io.e3fx.app.page.Needs.Condition.LOADED_KEY;
+import static io.e3fx.app.page.Needs.Condition.SELECTED_PATH;
+
 import io.e3fx.app.copyas.ApiRequests;
 import io.e3fx.app.copyas.RequestText.Program;
 import io.e3fx.app.format.ByteEncoding;
+import io.e3fx.app.page.AppCommand.Place;
+import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CopyCommandDialog.Operation;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.http.RawRequest;
@@ -17,22 +25,73 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Copies keys, values and equivalent command lines to the clipboard. */
 public record CopyCommands(Page page) {
 
+    /** The items of "Copy as", in the order of the menus. */
+    public enum CopyAs {
+        KEYS(Menus.ANY_SELECTION, new AppCommand("copyKeys", Place.COPY_AS, Needs.of(Need.READ, KEYS_SHOWN))),
+        CURL(
+                Menus.ONLY_MENU_BAR,
+                new AppCommand(
+                        "copyCurl",
+                        "Shortcut+Alt+C",
+                        Place.COPY_AS,
+                        Needs.of(LIVE, CURRENT_REVISION, KEYS_SHOWN, SELECTED_PATH))),
+        COMMAND(
+                Menus.ONE_PATH,
+                new AppCommand(
+                        "copyCommand",
+                        Place.COPY_AS,
+                        Needs.of(LIVE, CURRENT_REVISION, KEYS_SHOWN, SELECTED_PATH, LOADED_KEY)));
+
+        private final Menus menus;
+
+        @SuppressWarnings("ImmutableEnumChecker") // A command is immutable, but is not annotated so.
+        private final AppCommand command;
+
+        CopyAs(Menus menus, AppCommand command) {
+            this.menus = menus;
+            this.command = command;
+        }
+
+        public AppCommand command() {
+            return command;
+        }
+
+        /** Returns the commands of the items that are declared for any of these menus. */
+        public static List<AppCommand> commands(Menus... menus) {
+            return Stream.of(values())
+                    .filter(item -> List.of(menus).contains(item.menus))
+                    .map(CopyAs::command)
+                    .toList();
+        }
+    }
+
+    /** Which context menus list an item. The menu bar lists every item, and Details those of a key's context menu. */
+    public enum Menus {
+        ANY_SELECTION,
+        ONE_PATH,
+        ONLY_MENU_BAR
+    }
+
     public void register(CommandTable table) {
         CopyCommandDialog commandLines = new CopyCommandDialog(page);
-        table.on(AppCommand.COPY_PATH, this::copyPath)
-                .on(AppCommand.COPY_VALUE, this::copyValue)
-                .on(
-                        AppCommand.COPY_KEYS,
-                        () -> page.host()
-                                .follow(
-                                        page.cluster(),
-                                        new Link.CopyPuts(page.cluster().selection())))
-                .on(AppCommand.COPY_CURL, () -> withSelectedPath(path -> copyAs(read(path), Program.CURL)))
-                .on(AppCommand.COPY_COMMAND, () -> withSelectedPath(path -> askForCommand(commandLines, path)));
+        table.on(AppCommand.COPY_PATH, this::copyPath).on(AppCommand.COPY_VALUE, this::copyValue);
+        for (CopyAs item : CopyAs.values()) {
+            Runnable action = switch (item) {
+                case KEYS ->
+                    () -> page.host()
+                            .follow(
+                                    page.cluster(),
+                                    new Link.CopyPuts(page.cluster().selection()));
+                case CURL -> () -> withSelectedPath(path -> copyAs(read(path), Program.CURL));
+                case COMMAND -> () -> withSelectedPath(path -> askForCommand(commandLines, path));
+            };
+            table.on(item.command, action);
+        }
     }
 
     private void withSelectedPath(Consumer<TreePath> action) {

@@ -162,10 +162,7 @@ final class MenuModel {
                 items(AppCommand.UNDO, AppCommand.REDO),
                 items(Place.EDIT),
                 items(AppCommand.CUT, AppCommand.COPY, AppCommand.PASTE),
-                List.of(
-                        item(AppCommand.COPY_VALUE),
-                        item(AppCommand.COPY_PATH),
-                        menu("copyAs", items(AppCommand.COPY_KEYS, AppCommand.COPY_CURL, AppCommand.COPY_COMMAND))),
+                List.of(item(AppCommand.COPY_VALUE), item(AppCommand.COPY_PATH), menu("copyAs", items(Place.COPY_AS))),
                 List.of(menu(
                         "findMenu",
                         items(

@@ -4,6 +4,8 @@ import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.CopyCommands.CopyAs;
+import io.e3fx.app.page.CopyCommands.Menus;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Nodes;
@@ -54,7 +56,7 @@ final class KeyMenus {
     }
 
     private List<List<MenuItem>> ofKey() {
-        Menu copyAs = copyAs(List.of(copyNames("tree.menu.copyName")), items(AppCommand.COPY_COMMAND));
+        Menu copyAs = copyAs(List.of(copyNames("tree.menu.copyName")), items(Menus.ONE_PATH));
         Menu more = menu(
                 "tree.menu.more",
                 List.of(
@@ -70,8 +72,7 @@ final class KeyMenus {
 
     private List<List<MenuItem>> ofDirectory() {
         Menu copyAs = copyAs(
-                List.of(copyPaths("tree.menu.copyPath"), copyNames("tree.menu.copyName")),
-                items(AppCommand.COPY_COMMAND));
+                List.of(copyPaths("tree.menu.copyPath"), copyNames("tree.menu.copyName")), items(Menus.ONE_PATH));
         MenuItem importHere = item(AppCommand.IMPORT);
         importHere.setOnAction(_ -> actions.importIntoSelection().run());
         Menu more = menu(
@@ -119,7 +120,7 @@ final class KeyMenus {
     }
 
     private Menu copyAs(List<MenuItem> names, List<MenuItem> commands) {
-        return menu("menu.copyAs", List.of(items(AppCommand.COPY_KEYS), names, commands));
+        return menu("menu.copyAs", List.of(items(Menus.ANY_SELECTION), names, commands));
     }
 
     private MenuItem copyPaths(String name) {
@@ -184,6 +185,10 @@ final class KeyMenus {
 
     private List<MenuItem> items(AppCommand.Place place) {
         return Tools.commands(place).stream().map(this::item).toList();
+    }
+
+    private List<MenuItem> items(Menus menus) {
+        return CopyAs.commands(menus).stream().map(this::item).toList();
     }
 
     private List<MenuItem> items(AppCommand... group) {

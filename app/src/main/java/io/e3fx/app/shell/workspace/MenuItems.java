@@ -2,6 +2,8 @@ package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.CopyCommands.CopyAs;
+import io.e3fx.app.page.CopyCommands.Menus;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.IconView;
 import java.util.ArrayList;
@@ -107,7 +109,9 @@ public final class MenuItems {
     List<MenuItem> copy() {
         return separated(List.of(
                 List.of(item(AppCommand.COPY_VALUE), item(AppCommand.COPY_PATH)),
-                List.of(item(AppCommand.COPY_KEYS), item(AppCommand.COPY_COMMAND)),
+                CopyAs.commands(Menus.ANY_SELECTION, Menus.ONE_PATH).stream()
+                        .map(this::item)
+                        .toList(),
                 List.of(item(AppCommand.SAVE_VALUE))));
     }
 

@@ -19,6 +19,8 @@ import io.e3fx.app.local.LocalOverview;
 import io.e3fx.app.local.experiments.ExperimentsTool;
 import io.e3fx.app.local.logs.LogsTool;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.page.CopyCommands.CopyAs;
+import io.e3fx.app.page.CopyCommands.Menus;
 import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
@@ -37,6 +39,7 @@ public final class Tools {
             RequestsTool.feature(
                     ClusterViewModel::access,
                     of -> of.members().clusterProperty().get()),
+            new Feature<>(CopyAs.commands(Menus.values()), (_, _) -> Optional.empty()),
             new Feature<>(SearchTool.COMMANDS, (_, _) -> Optional.empty()),
             MemberPaletteTool.feature(ClusterViewModel::members),
             OverviewTool.feature(

@@ -361,7 +361,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private static boolean actsOnKeys(AppCommand command) {
         return switch (command.place()) {
             case WINDOW, RAIL, CLUSTER, FAULTS, EDIT -> false;
-            case FIND, KEYS, PAST, MARK -> true;
+            case COPY_AS, FIND, KEYS, PAST, MARK -> true;
             case PAGE -> !FOR_EVERY_PAGE.contains(command);
         };
     }

@@ -8,12 +8,18 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.node.v3.V3AuthChange;
+import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AccessPageTest extends KitWindow {
 
@@ -81,9 +87,7 @@ class AccessPageTest extends KitWindow {
         openAsRoot(access(ApiVersion.V3));
         driver.click("bob");
         driver.click("#accounts-SET_ROLES");
-        driver.robot()
-                .clickOn((Node node) ->
-                        node instanceof CheckBox role && role.getText().equals("root"));
+        toggleRole("root");
         driver.click("#dialog-action");
         driver.expect("both roles", () -> driver.shows("Roles: bob, root"));
         assertThat(driver.isUsable("#accounts-SET_ROLES")).isTrue();
@@ -156,6 +160,55 @@ class AccessPageTest extends KitWindow {
         assertThat(driver.showsPartly("Anyone who can reach the cluster")).isTrue();
         driver.press(KeyCode.ENTER);
         assertThat(cluster.state().v3Auth()).isEqualTo(before);
+    }
+
+    @Test
+    void myChangesNamesTheRolesAndAccessThatWereSent() {
+        openAsRoot(access(ApiVersion.V3));
+        driver.click("#accounts-SET_ROLES");
+        toggleRole("root");
+        toggleRole("bob");
+        driver.click("#dialog-action");
+        expectLine("SET_ROLES", "bob: revoked bob, granted root", "APPLIED");
+
+        driver.click("#accounts-roles");
+        driver.click("#accounts-GRANT");
+        driver.type("/pay/\n");
+        expectLine("GRANT_PERMISSION", "bob: read and write /pay/ (prefix)", "APPLIED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, eve: root, PARTIAL", "true, eve: root; unconfirmed: eve-role: role added, UNKNOWN"})
+    void myChangesNamesWhatWasAppliedBeforeAFailure(boolean losesResponse, String subject, String outcome) {
+        openAsRoot(access(ApiVersion.V3));
+        driver.click("#accounts-ADD_USER");
+        driver.type("eve\tpw\tpw\t/eve/");
+        toggleRole("root");
+        if (losesResponse) {
+            cluster.traffic().dropNextResponse(SentRequest.named("RoleAdd"));
+        } else {
+            cluster.commit(new V3AuthChange.AddRole("eve-role"));
+        }
+        driver.click("#dialog-action");
+        expectLine("ADD_USER", subject, outcome);
+    }
+
+    private void toggleRole(String name) {
+        driver.robot()
+                .clickOn((Node node) ->
+                        node instanceof CheckBox role && role.getText().equals(name));
+    }
+
+    private void expectLine(String kind, String subject, String outcome) {
+        String line = String.join("\t", kind, subject, "0", "0", outcome);
+        driver.expect(line, () -> {
+            try (Stream<Path> files = Files.walk(home)) {
+                Optional<Path> log = files.filter(
+                                file -> home.resolve("changes").equals(file.getParent()))
+                        .findAny();
+                return log.isPresent() && Files.readString(log.get()).contains(line);
+            }
+        });
     }
 
     private void openAsRoot(ConnectionSettings access) {

@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import io.e3fx.app.session.Revocation.State;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
@@ -20,7 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -33,6 +36,9 @@ public final class ClusterLeases {
 
     /** Up to this many leases, reading each one costs less than scanning a keyspace of unknown size. */
     static final int MAX_READ_TO_SEARCH = 256;
+
+    /** A member applies one revoke at a time, and other writes wait behind those that are queued. */
+    static final int MAX_CONCURRENT_REVOKES = 8;
 
     /**
      * The leases that exist, of those that were requested.
@@ -69,11 +75,7 @@ public final class ClusterLeases {
     }
 
     /** Reads leases with their keys, concurrently. */
-    public Listed read(List<Long> ids) throws EtcdException, InterruptedException {
-        return read(ids, Priority.VISIBLE);
-    }
-
-    private Listed read(List<Long> ids, Priority priority) throws EtcdException, InterruptedException {
+    public Listed read(List<Long> ids, Priority priority) throws EtcdException, InterruptedException {
         LeaseAccess access = polls.withPriority(priority);
         Queue<Long> denied = new ConcurrentLinkedQueue<>();
         List<Optional<Lease>> leases = InFlight.<Long, Optional<Lease>, EtcdException>map(scheduler, ids, id -> {
@@ -182,21 +184,67 @@ public final class ClusterLeases {
     }
 
     /**
-     * Revokes a lease, which deletes its keys. Does nothing if the lease now has keys that {@code shown} lacks, because
-     * the user has not seen them. This check is not atomic: a key attached between the check and the revocation is
-     * deleted too.
+     * Revokes leases, a few at a time, which deletes their keys. Skips a lease that now has keys which {@code shown}
+     * lacks, because the user has not seen them. This check is not atomic: a key attached between the check and the
+     * revocation is deleted too. Any failure other than a denied permission stops the remaining leases.
      *
-     * @return empty on success, or the lease with its current keys if it was not revoked
+     * @return a result for each lease, in the same order
      */
-    public Optional<Lease> revoke(Lease shown) throws EtcdException, InterruptedException {
+    public List<Revocation> revoke(List<Lease> shown) {
+        LeaseAccess access = actions.withPriority(Priority.TASK);
+        Map<Long, Revocation> results = new ConcurrentHashMap<>();
+        AtomicBoolean isStopped = new AtomicBoolean();
+        InFlight.each(scheduler, shown, MAX_CONCURRENT_REVOKES, isStopped::get, lease -> {
+            Revocation result;
+            try {
+                result = revokeIfUnchanged(access, lease);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                result = Revocation.of(lease, State.UNKNOWN);
+            }
+            results.put(lease.id(), result);
+            boolean hasFailed = result.failure()
+                    .filter(failure -> !failure.is(Reason.PERMISSION_DENIED))
+                    .isPresent();
+            if (hasFailed || result.state() == State.UNKNOWN) {
+                isStopped.set(true);
+            }
+        });
+        return shown.stream()
+                .map(lease -> results.getOrDefault(lease.id(), Revocation.of(lease, State.KEPT)))
+                .toList();
+    }
 
-        Optional<Lease> other = actions.read(shown.id())
-                .filter(now -> now.keyCount() > shown.keyCount()
-                        || !Set.copyOf(shown.keys()).containsAll(now.keys()));
-        if (other.isEmpty()) {
-            actions.revoke(shown.id());
+    private static Revocation revokeIfUnchanged(LeaseAccess access, Lease shown) throws InterruptedException {
+        Lease current = shown;
+        try {
+            Optional<Lease> read = access.read(shown.id());
+            if (read.isEmpty()) {
+                return Revocation.of(shown, State.GONE);
+            }
+            current = read.get();
+            if (current.keyCount() > shown.keyCount()
+                    || !Set.copyOf(shown.keys()).containsAll(current.keys())) {
+                return Revocation.of(current, State.CHANGED);
+            }
+            long revision = access.revoke(shown.id());
+            return new Revocation(current, revision == 0 ? State.GONE : State.REVOKED, revision, Optional.empty());
+        } catch (EtcdException failure) {
+            if (!failure.is(Reason.OUTCOME_UNKNOWN)) {
+                return Revocation.failed(current, State.KEPT, failure);
+            }
+            return isGone(access, shown.id())
+                    ? Revocation.of(current, State.REVOKED)
+                    : Revocation.failed(current, State.UNKNOWN, failure);
         }
-        return other;
+    }
+
+    private static boolean isGone(LeaseAccess access, long id) throws InterruptedException {
+        try {
+            return access.read(id).isEmpty();
+        } catch (EtcdException _) {
+            return false;
+        }
     }
 
     /** See {@link LeaseAccess#keepAlive}. */

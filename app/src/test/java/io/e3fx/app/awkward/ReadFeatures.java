@@ -21,6 +21,7 @@ import io.e3fx.client.auth.User;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
@@ -378,7 +379,7 @@ final class ReadFeatures {
     private static void assertLeases(Cell cell) throws EtcdException, InterruptedException {
         Map<String, Entry> keys = cell.keys("/");
         var leases = cell.session().leases().orElseThrow();
-        var listed = leases.read(leases.ids(0));
+        var listed = leases.read(leases.ids(0), Priority.VISIBLE);
         assertThat(listed.leases())
                 .extracting(Lease::id)
                 .containsExactlyInAnyOrderElementsOf(

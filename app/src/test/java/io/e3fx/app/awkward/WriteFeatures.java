@@ -8,6 +8,7 @@ import io.e3fx.app.awkward.Cell.Expected;
 import io.e3fx.app.awkward.Cell.Step;
 import io.e3fx.app.awkward.FlatKeys.Entry;
 import io.e3fx.app.session.ClusterLeases;
+import io.e3fx.app.session.Revocation;
 import io.e3fx.app.session.SnapshotSession;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
@@ -17,6 +18,7 @@ import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
@@ -357,11 +359,17 @@ final class WriteFeatures {
         ClusterLeases leases = cell.session().leases().orElseThrow();
         check(
                 () -> {
-                    Lease shown = leases.read(leases.ids(0)).leases().stream()
+                    Lease shown = leases.read(leases.ids(0), Priority.VISIBLE).leases().stream()
                             .filter(lease -> lease.id() == id)
                             .findFirst()
                             .orElseThrow();
-                    return () -> assertThat(leases.revoke(shown)).isEmpty();
+                    return () -> {
+                        Revocation result = leases.revoke(List.of(shown)).getFirst();
+                        if (result.failure().isPresent()) {
+                            throw result.failure().get();
+                        }
+                        assertThat(result.state()).isEqualTo(Revocation.State.REVOKED);
+                    };
                 },
                 after -> {
                     after.leases().remove(id);

@@ -2,11 +2,14 @@ package io.e3fx.app.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.session.Revocation.State;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.testkit.EtcdRelease;
 import io.e3fx.testkit.MemberFlags;
+import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import io.e3fx.testkit.TestMember;
@@ -110,6 +113,52 @@ class ClusterLeasesTest {
                 kit.clock().advance(TTL.multipliedBy(3));
                 assertThat(client.leases().read(id)).isPresent();
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"response, REVOKED", "request, UNKNOWN"})
+    void readsALeaseAgainIfItsRevokeGetsNoResponse(String lost, State expected) throws Exception {
+        try (TestKit kit = new TestKit()) {
+            TestCluster etcd = kit.cluster(1);
+            if (lost.equals("response")) {
+                etcd.traffic().dropNextResponse(SentRequest.named("LeaseRevoke"));
+            } else {
+                etcd.traffic().dropNextRequest(SentRequest.named("LeaseRevoke"));
+            }
+            assertThat(revokeAll(kit, etcd, 1)).extracting(Revocation::state).containsExactly(expected);
+        }
+    }
+
+    @Test
+    void revokesAFewLeasesAtATimeAndStopsAtAFailure() throws Exception {
+        try (TestKit kit = new TestKit()) {
+            TestCluster etcd = kit.cluster(1);
+            etcd.traffic().setRoundTrip(Duration.ofMillis(100));
+            etcd.traffic().refuseNext(SentRequest.named("LeaseRevoke"));
+            List<Revocation> results = revokeAll(kit, etcd, 100);
+
+            assertThat(results).filteredOn(one -> one.failure().isPresent()).hasSize(1);
+            assertThat(results)
+                    .filteredOn(one -> one.state() == State.REVOKED)
+                    .hasSizeBetween(1, 2 * ClusterLeases.MAX_CONCURRENT_REVOKES)
+                    .extracting(Revocation::revision)
+                    .doesNotHaveDuplicates();
+            assertThat(results)
+                    .allMatch(one ->
+                            etcd.entry(one.lease().keys().getFirst().toString()).isPresent() == one.mayRemain());
+        }
+    }
+
+    private static List<Revocation> revokeAll(TestKit kit, TestCluster etcd, int count) throws Exception {
+        for (int i = 0; i < count; i++) {
+            etcd.put("/jobs/" + i, "", etcd.grantLease(Duration.ofHours(1)));
+        }
+        try (V3Client client = new V3Client(etcd.endpoints(), kit.options())) {
+            ClusterLeases leases = new ClusterLeases(client.leases(), client.leases(), kit.clock());
+            return kit.clock()
+                    .call(() -> leases.revoke(
+                            leases.read(leases.ids(0), Priority.TASK).leases()));
         }
     }
 

@@ -124,9 +124,9 @@ public final class FakeLeases implements LeaseAccess {
     }
 
     @Override
-    public synchronized void revoke(long id) throws EtcdException {
+    public synchronized long revoke(long id) throws EtcdException {
         respond();
-        leases.remove(id);
+        return leases.remove(id) == null ? 0 : 1;
     }
 
     private void respond() throws UnavailableException {

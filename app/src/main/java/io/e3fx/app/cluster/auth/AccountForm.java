@@ -88,8 +88,7 @@ record AccountForm(
 
     /** Returns the changes to apply, in order. The input must be valid, and the action's target must be selected. */
     List<AccountChange> changes(Action action, AccountSelection selection) {
-        String user = selection.user().map(User::name).orElse("");
-        String role = selection.line().map(line -> line.role().name()).orElse("");
+        String target = action.targetName(selection);
         return switch (action) {
             case ENABLE -> enableAuthChanges(selection.accounts().orElseThrow(), password);
             case DISABLE -> List.of(new AccountChange.Disable());
@@ -106,9 +105,9 @@ record AccountForm(
                 }
                 yield changes;
             }
-            case SET_PASSWORD -> List.of(new AccountChange.SetPassword(new Credentials(user, password)));
+            case SET_PASSWORD -> List.of(new AccountChange.SetPassword(new Credentials(target, password)));
             case SET_ROLES -> roleChanges(selection.user().orElseThrow());
-            case REMOVE_USER -> List.of(new AccountChange.RemoveUser(user));
+            case REMOVE_USER -> List.of(new AccountChange.RemoveUser(target));
             case ADD_ROLE ->
                 permission.isEmpty()
                         ? List.of(new AccountChange.AddRole(name))
@@ -118,12 +117,12 @@ record AccountForm(
             case GRANT -> new Grant(selection.role(), permission.orElseThrow(), replaces).changes();
             case REVOKE ->
                 List.of(new AccountChange.RevokePermission(
-                        role,
+                        target,
                         selection
                                 .line()
                                 .flatMap(AccountSelection.Line::permission)
                                 .orElseThrow()));
-            case REMOVE_ROLE -> List.of(new AccountChange.RemoveRole(role));
+            case REMOVE_ROLE -> List.of(new AccountChange.RemoveRole(target));
         };
     }
 

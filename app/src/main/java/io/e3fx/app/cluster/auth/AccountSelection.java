@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.auth;
 
+import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Role;
@@ -39,6 +40,10 @@ record AccountSelection(
                     ? Stream.of(new Line(role, Optional.empty()))
                     : role.permissions().stream().map(one -> new Line(role, Optional.of(one)));
         }
+
+        boolean isRoot() {
+            return role.name().equals(Role.ROOT);
+        }
     }
 
     Accounts accountsOrUnknown() {
@@ -63,17 +68,23 @@ record AccountSelection(
     }
 
     enum Action {
-        ENABLE,
-        DISABLE,
-        SIGN_IN,
-        ADD_USER,
-        SET_PASSWORD,
-        SET_ROLES,
-        REMOVE_USER,
-        ADD_ROLE,
-        GRANT,
-        REVOKE,
-        REMOVE_ROLE;
+        ENABLE(ChangeKind.ENABLE_AUTH),
+        DISABLE(ChangeKind.DISABLE_AUTH),
+        SIGN_IN(ChangeKind.OTHER),
+        ADD_USER(ChangeKind.ADD_USER),
+        SET_PASSWORD(ChangeKind.SET_PASSWORD),
+        SET_ROLES(ChangeKind.SET_ROLES),
+        REMOVE_USER(ChangeKind.REMOVE_USER),
+        ADD_ROLE(ChangeKind.ADD_ROLE),
+        GRANT(ChangeKind.GRANT_PERMISSION),
+        REVOKE(ChangeKind.REVOKE_PERMISSION),
+        REMOVE_ROLE(ChangeKind.REMOVE_ROLE);
+
+        final ChangeKind kind;
+
+        Action(ChangeKind kind) {
+            this.kind = kind;
+        }
 
         boolean isRemoval() {
             return this == REMOVE_USER || this == REVOKE || this == REMOVE_ROLE;
@@ -90,10 +101,13 @@ record AccountSelection(
 
         /** The name of the user or role that this action applies to. */
         String targetName(AccountSelection selection) {
-            boolean targetsUser = this == SET_PASSWORD || this == SET_ROLES || this == REMOVE_USER;
-            return targetsUser
-                    ? selection.user().map(User::name).orElse("")
-                    : selection.line().map(line -> line.role().name()).orElse("");
+            return switch (this) {
+                case ENABLE, DISABLE, SIGN_IN, ADD_USER, ADD_ROLE -> "";
+                case SET_PASSWORD, SET_ROLES, REMOVE_USER ->
+                    selection.user().map(User::name).orElse("");
+                case GRANT, REVOKE, REMOVE_ROLE ->
+                    selection.line().map(line -> line.role().name()).orElse("");
+            };
         }
     }
 
@@ -152,6 +166,6 @@ record AccountSelection(
     }
 
     private Optional<DisabledReason> roleObstacle() {
-        return line.filter(one -> one.role().name().equals(Role.ROOT)).map(_ -> DisabledReason.ROOT_ROLE);
+        return line.filter(Line::isRoot).map(_ -> DisabledReason.ROOT_ROLE);
     }
 }

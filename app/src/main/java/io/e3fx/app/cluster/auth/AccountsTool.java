@@ -13,7 +13,6 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.app.session.changes.ChangeIntent;
-import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Background;
@@ -34,8 +33,8 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -127,78 +126,63 @@ public final class AccountsTool implements Tool {
                     page.cluster().localCluster().filter(_ -> fields.coversBothKeyspaces());
             LocalRoot local =
                     new LocalRoot(page.cluster().localCluster(), page.session().access(), fields.storesPassword());
+            SentChanges sent = new SentChanges(action, page.context().texts());
+            String name = input.name().isEmpty() ? target : input.name();
             background.change(
-                    intent(action, selection, input),
-                    () -> apply(action, selection, input, enablesBoth, local),
+                    new ChangeIntent<Outcome>(action.kind, name, outcome -> sent.result(outcome.logged())),
+                    () -> apply(action, selection, input, enablesBoth, local, sent),
                     outcome -> {
                         if (action == Action.SIGN_IN && isClosed.get()) {
                             // The user has cancelled, and may be typing elsewhere by now.
                             return;
                         }
                         switch (outcome) {
-                            case Outcome.Failed(String problem) -> {
-                                result.accept(Optional.of(problem));
-                                poll.refresh();
-                            }
                             case Outcome.Applied applied -> {
                                 result.accept(Optional.empty());
-                                done(action, selection, input, applied);
+                                done(action, selection, input, name, applied);
                             }
+                            case Outcome.Failed failed -> failed(action, failed.problem(), result);
+                            case Outcome.Stopped(EtcdException failure) ->
+                                failed(action, describe(action, name, failure), result);
                         }
                     },
-                    failure -> {
-                        boolean isRejected =
-                                action == Action.SIGN_IN && failure.is(EtcdException.Reason.PERMISSION_DENIED);
-                        result.accept(Optional.of(
-                                isRejected
-                                        ? page.text("accounts.SIGN_IN.rejected", input.name())
-                                        : page.describe(failure)));
-                        if (action != Action.SIGN_IN) {
-                            // Refresh even after a failure, because some of the changes may have been applied.
-                            poll.refresh();
-                        }
-                    });
+                    failure -> failed(action, page.describe(failure), result));
         });
     }
 
-    private ChangeIntent<Outcome> intent(Action action, AccountSelection selection, AccountForm input) {
-        ChangeKind kind = switch (action) {
-            case ENABLE -> ChangeKind.ENABLE_AUTH;
-            case DISABLE -> ChangeKind.DISABLE_AUTH;
-            case SIGN_IN -> ChangeKind.OTHER;
-            case ADD_USER -> ChangeKind.ADD_USER;
-            case SET_PASSWORD -> ChangeKind.SET_PASSWORD;
-            case SET_ROLES -> ChangeKind.SET_ROLES;
-            case REMOVE_USER -> ChangeKind.REMOVE_USER;
-            case ADD_ROLE -> ChangeKind.ADD_ROLE;
-            case GRANT -> ChangeKind.GRANT_PERMISSION;
-            case REVOKE -> ChangeKind.REVOKE_PERMISSION;
-            case REMOVE_ROLE -> ChangeKind.REMOVE_ROLE;
-        };
-        String subject = switch (action) {
-            case ENABLE, DISABLE, SIGN_IN -> "";
-            case ADD_USER, ADD_ROLE -> input.name();
-            case SET_ROLES -> action.targetName(selection) + " " + new TreeSet<>(input.roles());
-            case SET_PASSWORD, REMOVE_USER, GRANT, REVOKE, REMOVE_ROLE -> action.targetName(selection);
-        };
-        return new ChangeIntent<>(
-                kind,
-                subject,
-                outcome -> ChangeResult.of(
-                        switch (outcome) {
-                            case Outcome.Applied applied ->
-                                applied.local().otherFailure().isPresent()
-                                        ? ChangeResult.Outcome.PARTIAL
-                                        : ChangeResult.Outcome.APPLIED;
-                            case Outcome.Failed _ ->
-                                action == Action.ENABLE ? ChangeResult.Outcome.UNKNOWN : ChangeResult.Outcome.FAILED;
-                        }));
+    private String describe(Action action, String name, EtcdException failure) {
+        return action == Action.SIGN_IN && failure.is(EtcdException.Reason.PERMISSION_DENIED)
+                ? page.text("accounts.SIGN_IN.rejected", name)
+                : page.describe(failure);
+    }
+
+    private void failed(Action action, String problem, Consumer<Optional<String>> form) {
+        form.accept(Optional.of(problem));
+        if (action != Action.SIGN_IN) {
+            // Some of the changes may have been applied.
+            poll.refresh();
+        }
     }
 
     private sealed interface Outcome {
-        record Applied(boolean isUnverified, LocalRoot.Result local) implements Outcome {}
+        /** The outcome of the action's last step. */
+        ChangeResult.Outcome logged();
 
-        record Failed(String problem) implements Outcome {}
+        record Applied(boolean isUnverified, LocalRoot.Result local) implements Outcome {
+            @Override
+            public ChangeResult.Outcome logged() {
+                return local.otherFailure().isPresent() ? ChangeResult.Outcome.PARTIAL : ChangeResult.Outcome.APPLIED;
+            }
+        }
+
+        record Failed(String problem, ChangeResult.Outcome logged) implements Outcome {}
+
+        record Stopped(EtcdException failure) implements Outcome {
+            @Override
+            public ChangeResult.Outcome logged() {
+                return ChangeResult.of(failure).outcome();
+            }
+        }
     }
 
     private Outcome apply(
@@ -206,41 +190,39 @@ public final class AccountsTool implements Tool {
             AccountSelection selection,
             AccountForm input,
             Optional<KnownCluster> enablesBoth,
-            LocalRoot local)
-            throws EtcdException, InterruptedException {
-        Optional<PasswordCheck> password = Optional.empty();
-        if (enablesBoth.isPresent()) {
-            try {
+            LocalRoot local,
+            SentChanges sent)
+            throws InterruptedException {
+        try {
+            if (enablesBoth.isPresent()) {
                 AuthSetup.enable(enablesBoth.get(), input.password());
-            } catch (ClusterException e) {
-                return new Outcome.Failed(page.text("accounts.ENABLE.unconfirmed", String.valueOf(e.getMessage())));
+            } else if (action == Action.SIGN_IN) {
+                ClusterAccounts.checkLogin(connectionAs(input.credentials(), selection));
+            } else {
+                // These actions rewrite a user or a permission, which may have changed since the last poll.
+                boolean rewrites = action == Action.ENABLE || action == Action.GRANT;
+                sent.send(
+                        accounts,
+                        input.changes(action, rewrites ? selection.withAccounts(accounts.read()) : selection));
             }
-        } else {
-            password = send(action, selection, input);
+        } catch (ClusterException e) {
+            String problem = page.text("accounts.ENABLE.unconfirmed", String.valueOf(e.getMessage()));
+            return new Outcome.Failed(problem, ChangeResult.Outcome.UNKNOWN);
+        } catch (EtcdException failure) {
+            return new Outcome.Stopped(failure);
         }
-        if (password.equals(Optional.of(PasswordCheck.IGNORED))) {
-            return new Outcome.Failed(page.text("accounts.SET_PASSWORD.ignored", action.targetName(selection)));
+        String user = action.targetName(selection);
+        PasswordCheck password = action == Action.SET_PASSWORD
+                ? accounts.checkNewPassword(new Credentials(user, input.password()))
+                : PasswordCheck.ACCEPTED;
+        if (password == PasswordCheck.IGNORED) {
+            return new Outcome.Failed(page.text("accounts.SET_PASSWORD.ignored", user), ChangeResult.Outcome.FAILED);
         }
-        return new Outcome.Applied(
-                password.equals(Optional.of(PasswordCheck.UNVERIFIED)), local.complete(action, selection, input));
+        return new Outcome.Applied(password == PasswordCheck.UNVERIFIED, local.complete(action, selection, input));
     }
 
-    /** Applies the action. If it changes a password, returns whether that works. */
-    private Optional<PasswordCheck> send(Action action, AccountSelection selection, AccountForm input)
-            throws EtcdException, InterruptedException {
-        if (action == Action.SIGN_IN) {
-            ClusterAccounts.checkLogin(connectionAs(input.credentials(), selection));
-        }
-        // These actions rewrite a user or a permission, which may have changed since the last poll.
-        boolean rewrites = action == Action.ENABLE || action == Action.GRANT;
-        accounts.apply(input.changes(action, rewrites ? selection.withAccounts(accounts.read()) : selection));
-        return action == Action.SET_PASSWORD
-                ? Optional.of(
-                        accounts.checkNewPassword(new Credentials(action.targetName(selection), input.password())))
-                : Optional.empty();
-    }
-
-    private void done(Action action, AccountSelection selection, AccountForm form, Outcome.Applied applied) {
+    private void done(
+            Action action, AccountSelection selection, AccountForm form, String name, Outcome.Applied applied) {
         LocalRoot.Result local = applied.local();
         local.otherFailure()
                 .ifPresent(failure -> page.host()
@@ -249,7 +231,6 @@ public final class AccountsTool implements Tool {
                                 ClusterAccounts.keyspace(page.session().access()),
                                 page.describe(failure))));
         local.storeFailure().ifPresent(reason -> page.host().warn(page.text("accounts.store.failed", reason)));
-        String name = form.name().isEmpty() ? action.targetName(selection) : form.name();
         Optional<String> passwordUser = page.session().access().credentials().map(Credentials::user);
         boolean isOwnPassword = action == Action.SET_PASSWORD && passwordUser.equals(Optional.of(name));
         if (action == Action.SIGN_IN && page.cluster().statusProperty().get().needsLogin()) {

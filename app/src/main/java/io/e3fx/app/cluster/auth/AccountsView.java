@@ -41,6 +41,8 @@ final class AccountsView extends BorderPane {
     /** A user with the names of its roles, or a role with the names of its users. */
     private record Entry(String name, List<String> related) {}
 
+    private static final String V2_GUEST_ROLE = "guest";
+
     private final Page page;
     private final Controls ui;
     private final Poll<Accounts> poll;
@@ -56,6 +58,7 @@ final class AccountsView extends BorderPane {
     private final Label title = Nodes.label("", "page-title");
     private final Label related = Nodes.label("", "remark");
     private final Label note;
+    private Optional<PathFilter> path = Optional.empty();
 
     AccountsView(
             Page page, Poll<Accounts> poll, Optional<String> currentUser, BiConsumer<Action, AccountSelection> start) {
@@ -70,11 +73,12 @@ final class AccountsView extends BorderPane {
         note = ui.label("remark", "remark", "page-note");
         list = ui.<Entry>table("list", "users")
                 .identifiedBy(Entry::name)
-                .column("user", 200, Entry::name, (cell, _) -> cell.setGraphic(icon().view()));
+                .column("user", 130, Entry::name, (cell, _) -> cell.setGraphic(icon().view()))
+                .column("access", 200, this::pathAccess);
         list.getStyleClass().addAll(Tweaks.NO_HEADER, "master-list");
         permissions = ui.<Line>table("granted", "granted")
                 .column("keys", 320, line -> PermissionTexts.keys(line, ui.texts()))
-                .column("access", 160, this::access)
+                .column("access", 220, this::access)
                 .column("role", 160, line -> line.role().name(), this::linkRole);
         Nodes.onKey(
                 permissions,
@@ -176,10 +180,29 @@ final class AccountsView extends BorderPane {
     }
 
     private String access(Line line) {
-        String role = line.role().name();
-        return role.equals(Role.ROOT) || accounts().role(role).isPresent()
+        if (path.filter(one -> one.matches(line)).isPresent() && !line.isRoot()) {
+            return path.get().describe(List.of(line), ui.texts());
+        }
+        return line.isRoot() || accounts().role(line.role().name()).isPresent()
                 ? PermissionTexts.access(line, ui.texts())
                 : ui.text("granted.unknown");
+    }
+
+    private String pathAccess(Entry entry) {
+        return path.map(one -> one.describe(lines(entry), ui.texts())).orElse("");
+    }
+
+    /** Returns the permissions of a user or a role. If the filter is a path, returns only those that concern it. */
+    private List<Line> lines(Entry entry) {
+        return lines(roles.isSelected() ? List.of(entry.name()) : entry.related());
+    }
+
+    private List<Line> lines(List<String> roleNames) {
+        return roleNames.stream()
+                .map(this::role)
+                .flatMap(Line::of)
+                .filter(line -> path.isEmpty() || path.get().matches(line))
+                .toList();
     }
 
     private void linkRole(Labeled cell, Line line) {
@@ -198,13 +221,17 @@ final class AccountsView extends BorderPane {
         Stream<Entry> all = roles.isSelected()
                 ? accounts().roles().stream().map(role -> new Entry(role.name(), now.usersOf(role.name())))
                 : accounts().users().stream().map(user -> new Entry(user.name(), user.roles()));
-        list.setRows(all.filter(entry -> entry.name().toLowerCase(Locale.ROOT).contains(wanted))
+        path = PathFilter.of(filter.getText(), page.session().access());
+        list.setRows(all.filter(entry -> entry.name().toLowerCase(Locale.ROOT).contains(wanted)
+                        || (path.isPresent() && !lines(entry).isEmpty()))
                 .toList());
+        list.getColumns().getLast().setVisible(path.isPresent());
         list.redraw();
         list.setAccessibleText(ui.text(kind));
-        String none = !wanted.isEmpty()
-                ? "noMatch"
-                : accounts().scope() == Accounts.Scope.ALL ? kind + ".none" : "granted.unknown";
+        String none = wanted.isEmpty() ? kind + ".none" : "noMatch";
+        if (accounts().scope() != Accounts.Scope.ALL) {
+            none = "granted.unknown";
+        }
         list.empty().display(icon(), "", now.accounts().isPresent() ? ui.text(none) : "");
         if (list.selected().isEmpty()) {
             list.getSelectionModel().selectFirst();
@@ -219,11 +246,10 @@ final class AccountsView extends BorderPane {
             related.setText(ui.text(kind + ".related", entry.related().size(), String.join(", ", entry.related())));
             // Show a role's users only if the logged-in user can list all accounts, which requires the root role.
             Nodes.show(related, !roles.isSelected() || accounts().scope() == Accounts.Scope.ALL);
-            List<String> granting = roles.isSelected() ? List.of(entry.name()) : entry.related();
-            permissions.setRows(
-                    granting.stream().map(this::role).flatMap(Line::of).toList());
+            permissions.setRows(lines(entry));
+            permissions.redraw();
             permissions.getColumns().getLast().setVisible(!roles.isSelected());
-            permissions.empty().display(Icon.KEY, "", ui.text("may.nothing"));
+            permissions.empty().display(Icon.KEY, "", ui.text(path.isPresent() ? "path.nothing" : "may.nothing"));
         });
         showActions();
     }
@@ -246,8 +272,23 @@ final class AccountsView extends BorderPane {
                 .distinct()
                 .filter(one -> one != DisabledReason.UNREAD && one != DisabledReason.NO_SELECTION)
                 .map(one -> ui.text("obstacle." + one));
-        note.setText(
-                ui.texts().join(Stream.concat(poll.failureProperty().get().map(page::describe).stream(), obstacles)));
+        String failure = poll.failureProperty().get().map(page::describe).orElse("");
+        note.setText(ui.texts().join(failure, pathNote(), ui.texts().join(obstacles)));
+    }
+
+    /** Says who may have access to the filter's path without being listed. */
+    private String pathNote() {
+        if (path.isEmpty() || poll.valueProperty().get().isEmpty()) {
+            return "";
+        }
+        if (!accounts().isEnabled()) {
+            return ui.text("path.off");
+        }
+        if (accounts().scope() != Accounts.Scope.ALL) {
+            return ui.text("path.hidden");
+        }
+        List<Line> guest = path.get().hasDirectories() ? lines(List.of(V2_GUEST_ROLE)) : List.of();
+        return guest.isEmpty() ? "" : ui.text("path.guest", path.get().describe(guest, ui.texts()));
     }
 
     private String signedInAs(String user) {

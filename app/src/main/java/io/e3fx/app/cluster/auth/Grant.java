@@ -1,12 +1,9 @@
 package io.e3fx.app.cluster.auth;
 
-import io.e3fx.client.Bytes;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Permission.Access;
-import io.e3fx.client.auth.Permission.Keys;
 import io.e3fx.client.auth.Role;
-import io.e3fx.client.kv.KeyRange;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,8 +16,6 @@ import java.util.stream.Stream;
  */
 record Grant(Role role, Permission wanted, boolean replaces) {
 
-    private static final Bytes ZERO = Bytes.of(new byte[1]);
-
     /** Whether the role's permission for the same keys allows something that the wanted one does not. */
     boolean isNarrower() {
         return wanted.access() != Access.READ_WRITE
@@ -30,7 +25,7 @@ record Grant(Role role, Permission wanted, boolean replaces) {
     /** Returns the role's permissions that cover any of the keys, starting with the one for the same keys. */
     List<Permission> before() {
         return role.permissions().stream()
-                .filter(held -> startsBeforeEnd(held, wanted) && startsBeforeEnd(wanted, held))
+                .filter(held -> held.keys().range().overlaps(wanted.keys().range()))
                 .sorted(Comparator.comparing(held -> !hasSameKeys(held)))
                 .toList();
     }
@@ -44,7 +39,8 @@ record Grant(Role role, Permission wanted, boolean replaces) {
         AccountChange grant = new AccountChange.GrantPermission(role.name(), granted());
         // Among permissions with the same start, etcd replaces only the first, and would keep the others.
         long withSameStart = before().stream()
-                .filter(held -> range(held).from().equals(range(wanted).from()))
+                .filter(held ->
+                        held.keys().range().from().equals(wanted.keys().range().from()))
                 .count();
         if (replaces && isNarrower() && withSameStart > 1) {
             return List.of(new AccountChange.RevokePermission(role.name(), before().getFirst()), grant);
@@ -57,19 +53,6 @@ record Grant(Role role, Permission wanted, boolean replaces) {
     }
 
     private boolean hasSameKeys(Permission held) {
-        return range(held).equals(range(wanted));
-    }
-
-    private static boolean startsBeforeEnd(Permission one, Permission other) {
-        Bytes end = range(other).end();
-        return end.isEmpty() || range(one).from().compareTo(end) < 0;
-    }
-
-    private static KeyRange range(Permission permission) {
-        return switch (permission.keys()) {
-            case Keys.Key(Bytes name) -> new KeyRange(name, name.concat(ZERO));
-            case Keys.Prefix(Bytes start) -> KeyRange.withPrefix(start);
-            case Keys.Range(Bytes first, Bytes end) -> new KeyRange(first.equals(ZERO) ? Bytes.EMPTY : first, end);
-        };
+        return held.keys().range().equals(wanted.keys().range());
     }
 }

@@ -5,7 +5,6 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.auth.Permission;
 import io.e3fx.client.auth.Permission.Keys;
-import io.e3fx.client.auth.Role;
 
 /** Describes permissions as text. The root role has every permission, although etcd lists none for it. */
 final class PermissionTexts {
@@ -17,8 +16,13 @@ final class PermissionTexts {
         return texts.get("accounts.may." + permission.access()) + ": " + describe(permission.keys(), texts);
     }
 
+    /** Like {@link #describe}, as a part of a sentence. */
+    static String phrase(Permission permission, Texts texts) {
+        return texts.get("accounts.log." + permission.access(), describe(permission.keys(), texts.variant("log")));
+    }
+
     static String access(Line line, Texts texts) {
-        return isRoot(line)
+        return line.isRoot()
                 ? texts.get("accounts.may.everything")
                 : texts.get(line.permission()
                         .map(one -> "accounts.may." + one.access())
@@ -26,13 +30,9 @@ final class PermissionTexts {
     }
 
     static String keys(Line line, Texts texts) {
-        return isRoot(line)
+        return line.isRoot()
                 ? texts.get("accounts.keys.all")
                 : line.permission().map(one -> describe(one.keys(), texts)).orElse("");
-    }
-
-    private static boolean isRoot(Line line) {
-        return line.role().name().equals(Role.ROOT);
     }
 
     private static String describe(Keys keys, Texts texts) {

@@ -10,6 +10,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -150,10 +151,14 @@ final class LeaseList implements AutoCloseable {
         }
         isReading = true;
         requested.addAll(due);
-        background.poll(() -> leases.read(due), () -> isReading = false, listed -> store(due, listed), failure -> {
-            readFailure = Optional.of(failure);
-            updated();
-        });
+        background.poll(
+                () -> leases.read(due, Priority.VISIBLE),
+                () -> isReading = false,
+                listed -> store(due, listed),
+                failure -> {
+                    readFailure = Optional.of(failure);
+                    updated();
+                });
     }
 
     @Override

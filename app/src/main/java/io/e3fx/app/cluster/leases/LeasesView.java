@@ -22,18 +22,22 @@ import io.e3fx.icons.Icon;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ProgressBar;
+import javafx.scene.control.SelectionMode;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
@@ -62,9 +66,11 @@ final class LeasesView extends BorderPane {
     private final Label note;
     private final BooleanProperty isGranting = new SimpleBooleanProperty();
     private final ObservableValue<Boolean> onScreen = Nodes.onScreen(this);
+    private final ObjectProperty<List<Long>> selected = new SimpleObjectProperty<>(List.of());
     private boolean isLoadScheduled;
+    private boolean isReplacingRows;
 
-    LeasesView(Page page, LeasesViewModel model, Consumer<Lease> revoke, Consumer<TreePath> reveal) {
+    LeasesView(Page page, LeasesViewModel model, Consumer<TreePath> reveal) {
         this.page = page;
         this.model = model;
         ui = page.controls("leases");
@@ -89,9 +95,11 @@ final class LeasesView extends BorderPane {
                 .column("keys", 70, id -> text(id, lease -> Texts.number(lease.keyCount())))
                 .column("attached", 220, id -> list.isDenied(id) ? ui.text("denied") : text(id, this::preview))
                 .atLeast(130);
+        table.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
+        table.getSelectionModel().getSelectedIndices().subscribe(this::readSelection);
         list.setShown(this::shown);
         setTop(header());
-        VBox details = details(revoke, reveal);
+        VBox details = details(reveal);
         setCenter(Nodes.masterDetail(table, details, 0.75));
         details.setMinHeight(MIN_DETAILS_HEIGHT);
         setBottom(note);
@@ -112,22 +120,53 @@ final class LeasesView extends BorderPane {
             }
         });
         scope.watch(filter.textProperty(), list::setFilter);
-        scope.watch(list.rowsProperty(), table::setRows);
-        scope.onChange(list::load, table.selectedProperty());
+        scope.watch(list.rowsProperty(), this::setRows);
+        scope.onChange(list::load, selected);
+        // The question must not open over another page, or for leases that the user has left.
+        scope.onChange(model::cancelRead, onScreen, filter.textProperty());
         scope.onChange(
                 this::show,
                 list.updates(),
                 poll.failureProperty(),
                 page.cluster().stopped(),
-                model.keptAliveProperty());
+                model.keptAliveProperty(),
+                model.readingProperty(),
+                model.revokingProperty());
     }
 
-    /** Returns the visible leases, and the selected one, whose keys are shown beside them. */
+    /** Replaces the rows. Selected leases that remain stay selected, and no other becomes selected. */
+    private void setRows(List<Long> ids) {
+        Set<Long> kept = Set.copyOf(selected.get());
+        isReplacingRows = true;
+        table.setRows(ids);
+        table.getSelectionModel().clearSelection();
+        int[] rows = IntStream.range(0, ids.size())
+                .filter(row -> kept.contains(ids.get(row)))
+                .toArray();
+        if (rows.length > 0) {
+            table.getSelectionModel().selectIndices(rows[0], rows);
+        }
+        isReplacingRows = false;
+        readSelection();
+    }
+
+    private void readSelection() {
+        if (!isReplacingRows) {
+            selected.set(List.copyOf(table.getSelectionModel().getSelectedItems()));
+        }
+    }
+
+    /** Returns the selected lease, unless several are selected. */
+    private Optional<Long> single() {
+        return selected.get().size() == 1 ? Optional.of(selected.get().getFirst()) : Optional.empty();
+    }
+
+    /** Returns the visible leases, and the one whose keys are shown beside them. */
     private List<Long> shown() {
         if (!onScreen.getValue()) {
             return List.of();
         }
-        return Stream.concat(table.selected().stream(), table.visibleRows().stream())
+        return Stream.concat(single().stream(), table.visibleRows().stream())
                 .distinct()
                 .toList();
     }
@@ -146,10 +185,13 @@ final class LeasesView extends BorderPane {
     /** Selects a lease. Clears the filter, and refreshes the list if the lease is not in it yet. */
     void select(long id) {
         filter.clear();
-        table.getSelectionModel().clearSelection();
-        table.select(id);
-        if (table.selected().isEmpty()) {
-            poll.refresh(() -> table.select(id));
+        Runnable selectOnly = () -> {
+            table.getSelectionModel().clearSelection();
+            table.select(id);
+        };
+        selectOnly.run();
+        if (selected.get().isEmpty()) {
+            poll.refresh(selectOnly);
         }
     }
 
@@ -201,37 +243,40 @@ final class LeasesView extends BorderPane {
         page.gate().confirm(Impact.NO_KEY, ui.text("keep.question", Lease.hexId(id)), () -> model.keepAlive(id));
     }
 
-    private VBox details(Consumer<Lease> confirmRevoke, Consumer<TreePath> reveal) {
+    private VBox details(Consumer<TreePath> reveal) {
         Label title = Nodes.label("", "section-title");
         Table<TreePath> keys = ui.<TreePath>table("keys", "keys")
                 .column("attached", 200, TreePath::toString)
                 .onOpen(reveal);
         ToggleButton keep = ui.named("keep", new ToggleButton(), Styles.SMALL);
-        keep.setOnAction(_ -> table.selected().ifPresent(id -> toggleKeepAlive(keep, id)));
-        Button copy = ui.button("copy", Icon.COPY, () -> table.selected().ifPresent(this::copy));
-        Button revoke = ui.button(
-                "revoke",
-                Icon.DELETE,
-                () -> table.selected().flatMap(list::lease).ifPresent(confirmRevoke));
-        copy.disableProperty().bind(table.selectedProperty().map(Optional::isEmpty));
-        BooleanExpression isDenied = copy.disableProperty()
-                .or(BooleanExpression.booleanExpression(page.availability().denied(Need.DELETE)));
-        // A lease is revoked only after its keys were shown.
-        BooleanProperty lacksKeys = new SimpleBooleanProperty();
-        revoke.disableProperty().bind(isDenied.or(lacksKeys));
-        // Leave the toggle enabled while a keep-alive is running, so that the user can always stop it.
-        keep.disableProperty().bind(isDenied.and(keep.selectedProperty().not()));
+        keep.setOnAction(_ -> single().ifPresent(id -> toggleKeepAlive(keep, id)));
+        Button copy = ui.button("copy", Icon.COPY, this::copy);
+        Button revoke = ui.button("revoke", Icon.DELETE, () -> new RevokeDialog(page, model).start(selected.get()));
         List.of(keep, revoke).forEach(control -> Nodes.show(control, isLive));
         Runnable show = () -> {
-            Optional<Long> id = table.selected();
-            Optional<Lease> lease = id.flatMap(list::lease);
-            lacksKeys.set(lease.isEmpty());
-            title.setText(id.map(one -> ui.text("selected", Lease.hexId(one))).orElse(ui.text("column.id")));
+            List<Long> ids = selected.get();
+            Optional<Long> id = single();
+            boolean isDenied = page.availability().isDenied(Need.DELETE);
             keep.setSelected(id.filter(this::isKeptAlive).isPresent());
-            keys.setRows(lease.map(one -> paths(one).toList()).orElse(List.of()));
-            keys.empty().display(Icon.KEY, "", id.map(this::whyNoKeys).orElse(ui.text("select")));
+            // Leave the toggle enabled while a keep-alive is running, so that the user can always stop it.
+            keep.setDisable(!keep.isSelected() && (isDenied || id.isEmpty()));
+            copy.setDisable(ids.isEmpty());
+            revoke.setDisable(isDenied || ids.stream().allMatch(list::isDenied));
+            title.setText(ui.text("selected", ids.size(), id.map(Lease::hexId).orElse("")));
+            keys.setRows(id.flatMap(list::lease).map(one -> paths(one).toList()).orElse(List.of()));
+            keys.empty()
+                    .display(
+                            Icon.KEY,
+                            "",
+                            id.map(this::whyNoKeys).orElse(ui.text(ids.isEmpty() ? "select" : "several")));
         };
-        page.scope().onChange(show, table.selectedProperty(), model.keptAliveProperty(), list.updates());
+        page.scope()
+                .onChange(
+                        show,
+                        selected,
+                        model.keptAliveProperty(),
+                        list.updates(),
+                        page.availability().denial(Need.DELETE));
         return new VBox(Nodes.column("panel-head", title, Nodes.flow(keep, copy, revoke)), Nodes.grow(keys));
     }
 
@@ -242,8 +287,11 @@ final class LeasesView extends BorderPane {
         return list.lease(id).isPresent() ? ui.text("keys.none") : page.text("tree.loading");
     }
 
-    private void copy(long id) {
-        page.host().copy(Lease.hexId(id), ui.text("column.id"));
+    private void copy() {
+        page.host()
+                .copy(
+                        selected.get().stream().map(Lease::hexId).collect(Collectors.joining("\n")),
+                        ui.text("column.id"));
     }
 
     private void show() {
@@ -256,7 +304,7 @@ final class LeasesView extends BorderPane {
             table.empty().display(Icon.CLOCK, ui.text("title"), problem.orElse(page.text("tree.loading")));
             return;
         }
-        String status = problem.orElse(list.isSearching() ? ui.text("searching") : "");
+        String status = problem.orElseGet(this::activity);
         if (filter.getText().isBlank() || listed.get().isEmpty()) {
             table.empty().display(Icon.CLOCK, ui.text("none.title"), ui.text("none.sentence"));
         } else if (status.isEmpty()) {
@@ -265,6 +313,16 @@ final class LeasesView extends BorderPane {
             table.empty().display(Icon.FILTER, "", status);
         }
         note.setText(status);
+    }
+
+    private String activity() {
+        if (model.revokingProperty().get() > 0) {
+            return ui.text("revoking", model.revokingProperty().get());
+        }
+        if (model.readingProperty().get() > 0) {
+            return ui.text("reading", model.readingProperty().get());
+        }
+        return list.isSearching() ? ui.text("searching") : "";
     }
 
     static String describe(EtcdException failure, Texts texts, Function<EtcdException, String> otherwise) {

@@ -1,23 +1,32 @@
 package io.e3fx.app.cluster.leases;
 
 import io.e3fx.app.session.ClusterLeases;
+import io.e3fx.app.session.Revocation;
 import io.e3fx.app.session.changes.ChangeIntent;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.client.transport.RequestBudget.Priority;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.util.Subscription;
 
@@ -31,6 +40,9 @@ final class LeasesViewModel implements AutoCloseable {
     private final LeaseList list;
     private final ObjectProperty<Set<Long>> keptAlive = new SimpleObjectProperty<>(Set.of());
     private final Map<Long, Subscription> renewals = new HashMap<>();
+    private final Latest read;
+    private final IntegerProperty reading = new SimpleIntegerProperty();
+    private final IntegerProperty revoking = new SimpleIntegerProperty();
     private boolean isClosed;
 
     /**
@@ -49,6 +61,7 @@ final class LeasesViewModel implements AutoCloseable {
         this.background = background;
         this.keepAliveStopped = keepAliveStopped;
         list = new LeaseList(leases, background, keyText);
+        read = new Latest(background);
     }
 
     LeaseList list() {
@@ -102,44 +115,66 @@ final class LeasesViewModel implements AutoCloseable {
         }
     }
 
-    /**
-     * Revokes a lease and deletes its keys, unless it has keys that the user was not shown.
-     *
-     * @param done receives the result of {@link ClusterLeases#revoke}
-     */
-    void revoke(Lease shown, Consumer<Optional<Lease>> done, Consumer<EtcdException> failed) {
-        boolean wasKeptAlive = keptAlive.get().contains(shown.id());
-        release(shown.id());
-        background.change(
-                new ChangeIntent<Optional<Lease>>(
-                        ChangeKind.REVOKE_LEASE,
-                        Lease.hexId(shown.id()),
-                        changed -> ChangeResult.of(
-                                changed.isEmpty() ? ChangeResult.Outcome.APPLIED : ChangeResult.Outcome.UNCHANGED,
-                                changed.isEmpty() ? shown.keyCount() : 0,
-                                0)),
-                () -> leases.revoke(shown),
-                changed -> {
-                    afterRevoke(shown, wasKeptAlive && changed.isPresent());
-                    done.accept(changed);
+    /** The number of leases whose keys are being read for a revoke. */
+    ReadOnlyIntegerProperty readingProperty() {
+        return reading;
+    }
+
+    /** The number of leases that are being revoked. */
+    ReadOnlyIntegerProperty revokingProperty() {
+        return revoking;
+    }
+
+    /** Reads the current keys of leases, which the list has only for those on screen. */
+    void readToRevoke(List<Long> ids, Consumer<ClusterLeases.Listed> done, Consumer<EtcdException> failed) {
+        reading.set(ids.size());
+        read.request(
+                () -> leases.read(ids, Priority.TASK),
+                listed -> {
+                    reading.set(0);
+                    done.accept(listed);
                 },
                 failure -> {
-                    afterRevoke(shown, wasKeptAlive);
+                    reading.set(0);
                     failed.accept(failure);
                 });
     }
 
-    private void afterRevoke(Lease lease, boolean resumesRenewal) {
-        if (resumesRenewal) {
-            keepAlive(lease.id());
-        }
-        list.poll().refresh();
+    void cancelRead() {
+        read.cancel();
+        reading.set(0);
+    }
+
+    /** Revokes leases and deletes their keys, except for those that have keys which the user was not shown. */
+    void revoke(List<Lease> shown, Texts texts, Consumer<RevokeReport> done, Consumer<EtcdException> failed) {
+        Set<Long> renewed = keptAlive.get();
+        shown.forEach(lease -> release(lease.id()));
+        revoking.set(revoking.get() + shown.size());
+        Consumer<Stream<Lease>> ended = remaining -> {
+            revoking.set(revoking.get() - shown.size());
+            remaining.map(Lease::id).filter(renewed::contains).forEach(this::keepAlive);
+            list.poll().refresh();
+        };
+        background.change(
+                new ChangeIntent<>(ChangeKind.REVOKE_LEASE, RevokeReport.ids(shown, texts), RevokeReport::result),
+                () -> new RevokeReport(leases.revoke(shown), texts),
+                report -> {
+                    ended.accept(report.revocations().stream()
+                            .filter(Revocation::mayRemain)
+                            .map(Revocation::lease));
+                    done.accept(report);
+                },
+                failure -> {
+                    ended.accept(shown.stream());
+                    failed.accept(failure);
+                });
     }
 
     @Override
     public void close() {
         isClosed = true;
         list.close();
+        read.cancel();
         renewals.values().forEach(Subscription::unsubscribe);
         renewals.clear();
     }

@@ -3,6 +3,7 @@ package io.e3fx.app.cluster.leases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.FakeLeases;
+import io.e3fx.app.session.Revocation.State;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AutoClose;
@@ -28,6 +28,7 @@ class LeasesViewModelTest {
     private final FakeLeases cluster = new FakeLeases();
     private final Queue<Runnable> pulses = new ConcurrentLinkedQueue<>();
     private final List<String> ended = new ArrayList<>();
+    private final List<RevokeReport> reports = new ArrayList<>();
     private final LeasesViewModel model = new LeasesViewModel(
             cluster.leases(clock),
             new Background(clock.executor("test"), new FxMailbox(clock, pulses::add)),
@@ -41,13 +42,12 @@ class LeasesViewModelTest {
         tickAt(0);
         model.list().poll().activeProperty().set(false);
         cluster.loseResponses(100);
-        List<Exception> failures = new ArrayList<>();
 
-        model.revoke(model.list().lease(7).orElseThrow(), _ -> {}, failures::add);
+        revoke(List.of(model.list().lease(7).orElseThrow()));
         model.close();
         work();
 
-        assertThat(failures).hasSize(1);
+        assertThat(reports.getFirst().failure()).isPresent();
         assertThat(model.keptAliveProperty().get()).isEmpty();
     }
 
@@ -118,24 +118,30 @@ class LeasesViewModelTest {
     }
 
     @Test
-    void doesNotRevokeLeaseWhoseKeysChanged() {
+    void leaseWhoseKeysChangedIsNotRevokedAndStaysKeptAlive() {
         cluster.put(7, "/a");
+        cluster.put(8, "/c");
+        model.keepAlive(7);
+        model.keepAlive(8);
         tickAt(0);
-        Lease shown = model.list().lease(7).orElseThrow();
         cluster.put(7, "/a", "/b");
-        List<Optional<Lease>> results = new ArrayList<>();
-        model.revoke(shown, results::add, failure -> {
-            throw new AssertionError(failure);
-        });
+        revoke(List.of(
+                model.list().lease(7).orElseThrow(), model.list().lease(8).orElseThrow()));
         work();
-        assertThat(results.getFirst().orElseThrow().keys()).containsExactly(Key.of("/a"), Key.of("/b"));
+        List<Lease> changed = reports.getFirst().leases(State.CHANGED);
+        assertThat(changed.getFirst().keys()).containsExactly(Key.of("/a"), Key.of("/b"));
         assertThat(listed()).containsExactly(7L);
-        model.revoke(results.removeFirst().orElseThrow(), results::add, failure -> {
+        assertThat(model.keptAliveProperty().get()).containsExactly(7L);
+        revoke(changed);
+        work();
+        assertThat(listed()).isEmpty();
+        assertThat(ended).isEmpty();
+    }
+
+    private void revoke(List<Lease> shown) {
+        model.revoke(shown, Texts.load(), reports::add, failure -> {
             throw new AssertionError(failure);
         });
-        work();
-        assertThat(results).containsExactly(Optional.empty());
-        assertThat(listed()).isEmpty();
     }
 
     private List<Long> listed() {

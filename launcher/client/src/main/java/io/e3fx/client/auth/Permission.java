@@ -1,6 +1,7 @@
 package io.e3fx.client.auth;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.KeyRange;
 
 /** The access that a role grants to a set of keys. Immutable. */
 public record Permission(Keys keys, Access access) {
@@ -12,6 +13,15 @@ public record Permission(Keys keys, Access access) {
     }
 
     public sealed interface Keys {
+
+        default KeyRange range() {
+            Bytes zero = Bytes.of(new byte[1]);
+            return switch (this) {
+                case Key(Bytes name) -> new KeyRange(name, name.concat(zero));
+                case Prefix(Bytes start) -> KeyRange.withPrefix(start);
+                case Range(Bytes first, Bytes end) -> new KeyRange(first.equals(zero) ? Bytes.EMPTY : first, end);
+            };
+        }
 
         record Key(Bytes name) implements Keys {}
 

@@ -26,7 +26,17 @@ public record KeyRange(Bytes from, Bytes end) {
     }
 
     public boolean contains(Key key) {
-        return key.bytes().compareTo(from) >= 0 && (end.isEmpty() || key.bytes().compareTo(end) < 0);
+        return key.bytes().compareTo(from) >= 0 && endsAfter(key.bytes());
+    }
+
+    /** Whether a key can be in both ranges. */
+    public boolean overlaps(KeyRange other) {
+        Bytes first = from.compareTo(other.from) >= 0 ? from : other.from;
+        return endsAfter(first) && other.endsAfter(first);
+    }
+
+    private boolean endsAfter(Bytes key) {
+        return end.isEmpty() || key.compareTo(end) < 0;
     }
 
     /** Whether the range contains only the key {@link #from}. */

@@ -60,6 +60,6 @@ public interface LeaseAccess {
     /** Renews a lease until it has expired or was revoked. Retries while the cluster is unreachable. */
     void keepAlive(long id) throws EtcdException, InterruptedException;
 
-    /** Revokes a lease and deletes its keys. Does nothing if the lease no longer exists. */
-    void revoke(long id) throws EtcdException, InterruptedException;
+    /** Revokes a lease and deletes its keys. Returns the resulting revision, or 0 if the lease no longer exists. */
+    long revoke(long id) throws EtcdException, InterruptedException;
 }

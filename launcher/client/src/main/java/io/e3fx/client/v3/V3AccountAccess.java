@@ -244,19 +244,13 @@ final class V3AccountAccess implements AccountAccess {
     private static ByteString key(Keys keys) {
         return switch (keys) {
             case Keys.Key(Bytes name) -> Pairs.bytes(name);
-            case Keys.Prefix _, Keys.Range _ -> range(keys).key();
+            case Keys.Prefix _, Keys.Range _ -> ByteRange.of(keys.range()).key();
         };
     }
 
     private static ByteString rangeEnd(Keys keys) {
-        return keys instanceof Keys.Key ? ByteString.EMPTY : range(keys).rangeEnd();
-    }
-
-    private static ByteRange range(Keys keys) {
-        return switch (keys) {
-            case Keys.Key(Bytes name) -> ByteRange.singleKey(Pairs.bytes(name));
-            case Keys.Prefix(Bytes start) -> ByteRange.withPrefix(Pairs.bytes(start));
-            case Keys.Range(Bytes first, Bytes end) -> new ByteRange(Pairs.bytes(first), Pairs.bytes(end));
-        };
+        return keys instanceof Keys.Key
+                ? ByteString.EMPTY
+                : ByteRange.of(keys.range()).rangeEnd();
     }
 }

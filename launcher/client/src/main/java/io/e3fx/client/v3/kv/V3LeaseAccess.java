@@ -175,14 +175,15 @@ public final class V3LeaseAccess implements LeaseAccess {
     }
 
     @Override
-    public void revoke(long id) throws EtcdException, InterruptedException {
+    public long revoke(long id) throws EtcdException, InterruptedException {
+        LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
         try {
-            var _ = calls.call(
-                    V3Method.REVOKE, LeaseRevokeRequest.newBuilder().setID(id).build());
+            return calls.call(V3Method.REVOKE, request).value().getHeader().getRevision();
         } catch (RejectedException rejected) {
             if (!rejected.is(FailureCause.LEASE_NOT_FOUND)) {
                 throw rejected;
             }
+            return 0;
         }
     }
 }

@@ -1,6 +1,7 @@
 # Selects the JDK for Maven: ". .ci/jdk.sh 25" takes only that release, and "25+" also a newer one.
 # The formatter and the lint need exactly 25, because they use the internals of javac.
-for home in "${JAVA_HOME:-}" "$(/usr/libexec/java_home -v "$1" 2>/dev/null)" /usr/lib/jvm/* ~/.sdkman/candidates/java/* ~/.jdks/*; do
+for home in "${JAVA_HOME:-}" "$(/usr/libexec/java_home -v "$1" 2>/dev/null)" /usr/lib/jvm/* ~/.sdkman/candidates/java/* ~/.jdks/* \
+    {/opt/homebrew,/usr/local}/opt/openjdk*/libexec/openjdk.jdk/Contents/Home; do
     # Without lib/modules it is not a JDK: on macOS /usr/bin/javac is a stub.
     [ -n "$home" ] && [ -f "$home/lib/modules" ] || continue
     [[ $("$home/bin/javac" -version 2>&1) =~ javac\ ([0-9]+) ]] || continue

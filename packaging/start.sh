@@ -46,7 +46,8 @@ find_java() {
         /usr/lib/jvm/* /usr/lib64/jvm/* /usr/java/* \
         "${HOME:-}"/.sdkman/candidates/java/* "${HOME:-}"/.jdks/* "${HOME:-}"/.local/share/mise/installs/java/* \
         /Library/Java/JavaVirtualMachines/*/Contents/Home "${HOME:-}"/Library/Java/JavaVirtualMachines/*/Contents/Home \
-        /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home /opt/* /opt/*/*; do
+        /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home /usr/local/opt/openjdk*/libexec/openjdk.jdk/Contents/Home \
+        /opt/* /opt/*/*; do
         if [ -n "$candidate" ] && [ "$(java_version "$candidate")" -ge "$wanted_java" ]; then
             java_home=$candidate java=$candidate/bin/java
             return 0

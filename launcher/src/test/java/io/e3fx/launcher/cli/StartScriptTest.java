@@ -370,6 +370,26 @@ class StartScriptTest {
         assertThat(Path.of(Files.readString(seen)).resolve("release")).exists();
     }
 
+    /** Homebrew has one prefix on Apple silicon and another on Intel, and does not register its JDK with macOS. */
+    @ParameterizedTest
+    @ValueSource(strings = {"opt/homebrew", "usr/local"})
+    void findsJavaOfHomebrew(String prefix) throws Exception {
+        Path portable = portableOnMac();
+        Path contents =
+                Files.createDirectories(folder.resolve(prefix + "/opt/openjdk@25/libexec/openjdk.jdk/Contents"));
+        Files.move(folder.resolve("jdk"), contents.resolve("Home"));
+        // The search must not reach this machine's own Java.
+        executable(Files.writeString(folder.resolve("tools/java"), "#!/bin/sh\nexit 1\n"));
+        Path start = lib.resolve("start.sh");
+        Files.writeString(
+                start, Files.readString(start).replaceAll("(?<=[ (])/(?=usr/|opt/|Library/)", "\"\\$HOME\"/"));
+
+        CommandRun run = run(portable, "ls");
+
+        assertThat(run.status()).as(run.err()).isZero();
+        assertThat(run.out()).endsWith("\nls\n");
+    }
+
     @Test
     void usesClassPathThatAotCacheWasCreatedWith() throws Exception {
         Path app = lib.resolve("app").toRealPath();

@@ -24,6 +24,8 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -39,7 +41,7 @@ import org.apache.ratis.util.ProtoUtils;
  * that no leader has sent. docs/contributing/ratis.md lists these bugs; {@link ConfigurationEntries} works around those that involve
  * configurations.
  */
-public final class SerialFollower extends ForwardingServer {
+public final class SerialFollower {
     /**
      * Schedules the next poll of the flush index. In rare cases, Ratis completes an append before its entries are
      * synced. Ratis does not signal the later sync, so this class polls for it.
@@ -54,6 +56,7 @@ public final class SerialFollower extends ForwardingServer {
 
     private static final Duration PAUSE = Duration.ofMillis(10);
 
+    private final RaftServer server;
     private final Duration syncTimeout;
     private final Lock requestLock = new ReentrantLock();
 
@@ -89,16 +92,15 @@ public final class SerialFollower extends ForwardingServer {
 
     /** Wraps a server with a custom timeout for syncing entries. */
     SerialFollower(RaftServer server, Duration syncTimeout) {
-        super(server);
+        this.server = server;
         this.syncTimeout = syncTimeout;
     }
 
     /** Grants a vote only after it is durable; see {@link TermFile}. */
-    @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         requestLock.lock();
         try {
-            RequestVoteReplyProto reply = super.requestVote(request);
+            RequestVoteReplyProto reply = server.requestVote(request);
             if (reply.getServerReply().getSuccess() && !request.getPreVote()) {
                 TermFile.of(division(request.getServerRequest())).sync();
             }
@@ -182,24 +184,19 @@ public final class SerialFollower extends ForwardingServer {
         }
     }
 
-    @Override
-    public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
-        requestLock.lock();
-        try {
-            return super.appendEntries(request);
-        } finally {
-            requestLock.unlock();
-        }
+    /** Starts the election that the leader requests when it transfers its leadership. */
+    public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+            throws IOException {
+        return server.startLeaderElection(request);
     }
 
-    @Override
     public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(AppendEntriesRequestProto received)
             throws IOException {
         requestLock.lock();
         try {
             AppendEntriesRequestProto request = truncation.isDone() ? received : withoutCommit(received);
             if (request.getEntriesCount() == 0) {
-                return super.appendEntriesAsync(withCappedCommitIndex(request))
+                return server.appendEntriesAsync(withCappedCommitIndex(request))
                         .thenApply(SerialFollower::withNextIndex);
             }
             RaftServer.Division division = division(request.getServerRequest());
@@ -233,24 +230,24 @@ public final class SerialFollower extends ForwardingServer {
             RaftServer.Division division, AppendEntriesRequestProto request) throws IOException {
         long configurationIndex = division.getRaftConf().getLogEntryIndex();
         if (!ConfigurationEntries.needsRewrite(request, configurationIndex)) {
-            return super.appendEntriesAsync(request);
+            return server.appendEntriesAsync(request);
         }
         RaftLog log = division.getRaftLog();
         AppendEntriesRequestProto rest = ConfigurationEntries.withoutExistingEntries(request, log);
         if (rest.getEntriesCount() == 0) {
             long last = request.getEntries(request.getEntriesCount() - 1).getIndex();
-            return super.appendEntriesAsync(rest).thenApply(reply -> acknowledging(reply, last));
+            return server.appendEntriesAsync(rest).thenApply(reply -> acknowledging(reply, last));
         }
         if (!ConfigurationEntries.replaces(rest, log)) {
-            return super.appendEntriesAsync(rest);
+            return server.appendEntriesAsync(rest);
         }
         CompletableFuture<AppendEntriesReplyProto> first =
-                super.appendEntriesAsync(ConfigurationEntries.withOnlyFirstEntry(rest));
+                server.appendEntriesAsync(ConfigurationEntries.withOnlyFirstEntry(rest));
         // With only one entry, the second request adds nothing to the log, so Ratis would commit that entry without
         // waiting for the truncation. withOnlyFirstEntry prevents this by lowering the request's commit index.
         AppendEntriesRequestProto again =
                 rest.getEntriesCount() == 1 ? ConfigurationEntries.withOnlyFirstEntry(rest) : rest;
-        return first.thenCombine(super.appendEntriesAsync(again), (_, reply) -> reply);
+        return first.thenCombine(server.appendEntriesAsync(again), (_, reply) -> reply);
     }
 
     /**
@@ -302,7 +299,6 @@ public final class SerialFollower extends ForwardingServer {
      * Installs a snapshot chunk. Once the complete snapshot has replaced the log, this method fails all pending
      * appends, because Ratis would never respond to them.
      */
-    @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
         requestLock.lock();
         try {
@@ -310,7 +306,7 @@ public final class SerialFollower extends ForwardingServer {
             if (request.hasSnapshotChunk() && request.getSnapshotChunk().getRequestIndex() == 0) {
                 IncomingSnapshots.deleteIncomplete(incomingDirectory(request.getServerRequest()));
             }
-            InstallSnapshotReplyProto reply = super.installSnapshot(withConfigurationAtEnd(request));
+            InstallSnapshotReplyProto reply = server.installSnapshot(withConfigurationAtEnd(request));
             if (request.getSnapshotChunk().getDone() && reply.getResult() == InstallSnapshotResult.SUCCESS) {
                 IOException replaced = new IOException("a snapshot replaced the log");
                 pendingReplies.values().forEach(response -> response.completeExceptionally(replaced));
@@ -341,7 +337,7 @@ public final class SerialFollower extends ForwardingServer {
                     // may campaign.
                     .setInitializing(true)
                     .build();
-            await(super.appendEntriesAsync(heartbeat), () -> true, "cannot apply the leader's commit index");
+            await(server.appendEntriesAsync(heartbeat), () -> true, "cannot apply the leader's commit index");
         }
     }
 
@@ -395,7 +391,7 @@ public final class SerialFollower extends ForwardingServer {
     }
 
     private RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
-        return getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
+        return server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
     }
 
     private long syncDeadlineNanos() {

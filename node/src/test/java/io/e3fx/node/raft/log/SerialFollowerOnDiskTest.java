@@ -213,12 +213,12 @@ class SerialFollowerOnDiskTest {
         MemberId self = cluster.ids().get(1);
         cluster.start(self);
         RaftServer.Division division = cluster.division(self);
-        RaftServer follower = new SerialFollower(division.getRaftServer());
+        SerialFollower follower = new SerialFollower(division.getRaftServer());
         return new Leader(cluster.ids().getFirst(), self, follower, division);
     }
 
     /** Sends requests to a follower as its leader, and reports the follower's flush index at each response. */
-    private record Leader(MemberId self, MemberId member, RaftServer follower, RaftServer.Division division) {
+    private record Leader(MemberId self, MemberId member, SerialFollower follower, RaftServer.Division division) {
         CompletableFuture<Long> send(long... indexes) throws IOException {
             return sendCommitted(RaftLog.INVALID_LOG_INDEX, indexes);
         }

@@ -70,7 +70,7 @@ class SerialFollowerTest {
     void respondsToAppendsInOrder() throws Exception {
         CompletableFuture<AppendEntriesReplyProto> first = inFlight();
         appends.add(CompletableFuture.completedFuture(REPLY));
-        RaftServer follower = new SerialFollower(ratis());
+        SerialFollower follower = new SerialFollower(ratis());
 
         follower.appendEntriesAsync(entries(3));
         CompletableFuture<AppendEntriesReplyProto> again = follower.appendEntriesAsync(entries(3));
@@ -84,7 +84,7 @@ class SerialFollowerTest {
     void heartbeatDoesNotWaitForAppends() throws Exception {
         inFlight();
         appends.add(CompletableFuture.completedFuture(REPLY));
-        RaftServer follower = new SerialFollower(ratis());
+        SerialFollower follower = new SerialFollower(ratis());
 
         follower.appendEntriesAsync(entries(3));
 
@@ -97,7 +97,7 @@ class SerialFollowerTest {
         CompletableFuture<AppendEntriesReplyProto> truncation = inFlight();
         appends.add(CompletableFuture.completedFuture(REPLY));
         appends.add(CompletableFuture.completedFuture(REPLY));
-        RaftServer follower = new SerialFollower(ratis());
+        SerialFollower follower = new SerialFollower(ratis());
         AppendEntriesRequestProto heartbeat = entries().toBuilder()
                 .setPreviousLog(TermIndex.valueOf(TERM, 3).toProto())
                 .setLeaderCommit(3)
@@ -115,7 +115,7 @@ class SerialFollowerTest {
     void doesNotAcknowledgeResentEntryAfterFailedWrite() throws Exception {
         CompletableFuture<AppendEntriesReplyProto> first = inFlight();
         appends.add(CompletableFuture.completedFuture(REPLY));
-        RaftServer follower = new SerialFollower(ratis());
+        SerialFollower follower = new SerialFollower(ratis());
 
         follower.appendEntriesAsync(entries(3));
         CompletableFuture<AppendEntriesReplyProto> again = follower.appendEntriesAsync(entries(3));
@@ -128,7 +128,7 @@ class SerialFollowerTest {
     void doesNotVoteDuringAppend() throws Exception {
         isHeld = true;
         appends.add(CompletableFuture.completedFuture(REPLY));
-        RaftServer follower = new SerialFollower(ratis());
+        SerialFollower follower = new SerialFollower(ratis());
         Thread append = Thread.ofPlatform().start(() -> append(follower));
         RaftCluster.await("an append in flight", () -> taken.contains("append begins"));
         Thread vote = Thread.ofPlatform().start(() -> vote(follower));
@@ -146,7 +146,7 @@ class SerialFollowerTest {
         RequestVoteRequestProto voteRequest = voteRequest();
         RequestVoteRequestProto before =
                 voteRequest.toBuilder().setPreVote(true).build();
-        RaftServer follower = new SerialFollower(ratis());
+        SerialFollower follower = new SerialFollower(ratis());
 
         termsFolder = Path.of("does not exist");
         assertThat(follower.requestVote(voteRequest)).isSameAs(vote);
@@ -250,7 +250,7 @@ class SerialFollowerTest {
         flushed.set(6);
         appends.add(CompletableFuture.completedFuture(REPLY));
 
-        RaftServer follower = new SerialFollower(ratis(), Duration.ofMillis(20));
+        SerialFollower follower = new SerialFollower(ratis(), Duration.ofMillis(20));
 
         assertThat(follower.appendEntriesAsync(entries(7)))
                 .failsWithin(Duration.ofSeconds(30))
@@ -271,7 +271,7 @@ class SerialFollowerTest {
     void appendRejectionNeverAsksLeaderToResendCommittedEntries() throws Exception {
         appends.add(CompletableFuture.completedFuture(rejection(0, 299)));
         appends.add(CompletableFuture.completedFuture(rejection(310, 299)));
-        RaftServer follower = new SerialFollower(ratis());
+        SerialFollower follower = new SerialFollower(ratis());
 
         assertThat(follower.appendEntriesAsync(entries())).isCompletedWithValue(rejection(300, 299));
         assertThat(follower.appendEntriesAsync(entries())).isCompletedWithValue(rejection(310, 299));
@@ -290,7 +290,7 @@ class SerialFollowerTest {
     void installedSnapshotFailsPendingAppends() throws Exception {
         inFlight();
         appends.add(CompletableFuture.completedFuture(REPLY));
-        RaftServer follower = new SerialFollower(ratis());
+        SerialFollower follower = new SerialFollower(ratis());
         CompletableFuture<AppendEntriesReplyProto> dropped = follower.appendEntriesAsync(entries(3));
 
         follower.installSnapshot(chunk(false));
@@ -306,7 +306,7 @@ class SerialFollowerTest {
     void rejectedSnapshotLeavesAppendsPending() throws Exception {
         CompletableFuture<AppendEntriesReplyProto> first = inFlight();
         installed = InstallSnapshotResult.ALREADY_INSTALLED;
-        RaftServer follower = new SerialFollower(ratis());
+        SerialFollower follower = new SerialFollower(ratis());
         CompletableFuture<AppendEntriesReplyProto> kept = follower.appendEntriesAsync(entries(3));
 
         follower.installSnapshot(chunk(true));
@@ -327,17 +327,14 @@ class SerialFollowerTest {
 
     @Test
     void propagatesRatisExceptions() {
-        RaftServer follower = new SerialFollower(ratis());
+        SerialFollower follower = new SerialFollower(ratis());
 
-        assertThatThrownBy(() -> follower.appendEntries(null))
-                .isExactlyInstanceOf(IOException.class)
-                .hasMessage("appendEntries refused");
         assertThatThrownBy(() -> follower.startLeaderElection(null))
                 .isExactlyInstanceOf(IOException.class)
                 .hasMessage("startLeaderElection refused");
     }
 
-    private void append(RaftServer follower) {
+    private void append(SerialFollower follower) {
         try {
             follower.appendEntriesAsync(entries(3));
         } catch (IOException e) {
@@ -345,7 +342,7 @@ class SerialFollowerTest {
         }
     }
 
-    private void vote(RaftServer follower) {
+    private void vote(SerialFollower follower) {
         try {
             follower.requestVote(RequestVoteRequestProto.getDefaultInstance());
         } catch (IOException e) {

@@ -7,8 +7,6 @@ import io.e3fx.node.storage.UnusableDataException;
  * happens during startup.
  */
 final class RemovedException extends UnusableDataException {
-    private static final long serialVersionUID = 1L;
-
     RemovedException() {
         super("the member has been permanently removed from the cluster");
     }

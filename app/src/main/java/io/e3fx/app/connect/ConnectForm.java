@@ -167,8 +167,6 @@ public record ConnectForm(
 
     /** Thrown when a field of the form is invalid. */
     public static final class InvalidFieldException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         private final Field field;
 
         InvalidFieldException(Field field, String details) {

@@ -296,8 +296,6 @@ public final class CurlParser {
 
     /** Aborts parsing. */
     private static final class InvalidCommandException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         private final transient Result.Invalid invalid;
 
         InvalidCommandException(Result.Invalid invalid) {

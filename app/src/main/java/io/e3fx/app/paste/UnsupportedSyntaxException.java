@@ -3,8 +3,6 @@ package io.e3fx.app.paste;
 /** Thrown when only a shell could tell what a command line means. The message is the offending part. */
 public final class UnsupportedSyntaxException extends Exception {
 
-    private static final long serialVersionUID = 1L;
-
     public UnsupportedSyntaxException(String part) {
         super(part);
     }

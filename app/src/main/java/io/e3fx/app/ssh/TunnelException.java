@@ -4,8 +4,6 @@ import java.util.Optional;
 
 /** Thrown when a tunnel cannot be opened. */
 public final class TunnelException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final transient TunnelFailure failure;
 
     private TunnelException(TunnelFailure failure) {

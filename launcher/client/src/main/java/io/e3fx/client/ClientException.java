@@ -5,8 +5,6 @@ import io.e3fx.client.transport.FailureCause;
 /** A failure detected by the client itself rather than reported by the server. */
 public sealed class ClientException extends EtcdException
         permits DefectException, TooLargeException, RolledBackException {
-    private static final long serialVersionUID = 1L;
-
     private final FailureCause failureCause;
 
     public ClientException(Reason reason, String details) {

@@ -6,8 +6,6 @@ package io.e3fx.client;
  */
 public final class DefectException extends ClientException {
 
-    private static final long serialVersionUID = 1L;
-
     private DefectException(Reason reason, Throwable defect) {
         super(reason, defect.getClass().getSimpleName());
     }

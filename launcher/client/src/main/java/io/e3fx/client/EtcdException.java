@@ -17,8 +17,6 @@ public abstract sealed class EtcdException extends Exception
                 OutcomeUnknownException,
                 UnexpectedReplyException,
                 ClientException {
-    private static final long serialVersionUID = 1L;
-
     /**
      * Why a request failed. The request changed nothing, unless the reason is {@link #OUTCOME_UNKNOWN} or {@link
      * #NO_SPACE}.

@@ -6,8 +6,6 @@ import io.e3fx.client.transport.TransportException;
 /** The response came from a cluster other than the one that the connection is pinned to. */
 public final class OtherClusterException extends TransportException {
 
-    private static final long serialVersionUID = 1L;
-
     OtherClusterException(FailureCause cause, String problem) {
         super(cause, problem);
     }

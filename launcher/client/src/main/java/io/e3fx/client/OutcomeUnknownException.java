@@ -7,8 +7,6 @@ import java.util.OptionalInt;
 /** The outcome of a write is unknown: it may have been applied, or may still be. Read the key before retrying. */
 public final class OutcomeUnknownException extends EtcdException {
 
-    private static final long serialVersionUID = 1L;
-
     private final transient Attempt attempt;
     private final transient Optional<EtcdError> error;
 

@@ -10,8 +10,6 @@ import java.util.OptionalLong;
  * except that a write rejected with {@link Reason#NO_SPACE} may have been applied.
  */
 public final class RejectedException extends EtcdException {
-    private static final long serialVersionUID = 1L;
-
     private final transient EtcdError error;
     private final transient Optional<Endpoint> endpoint;
 

@@ -2,8 +2,6 @@ package io.e3fx.client;
 
 /** The cluster is at an earlier revision than before, so the connection can no longer be used. */
 public final class RolledBackException extends ClientException {
-    private static final long serialVersionUID = 1L;
-
     private final transient ClusterIdentity.Rollback rollback;
 
     public RolledBackException(ClusterIdentity.Rollback rollback) {

@@ -6,8 +6,6 @@ import io.e3fx.client.transport.TransportException;
 /** A member responded with a server error: HTTP status 500 or above, or its gRPC counterpart. */
 public final class ServerFaultException extends TransportException {
 
-    private static final long serialVersionUID = 1L;
-
     private final int status;
     private final boolean lacksQuorum;
 

@@ -2,8 +2,6 @@ package io.e3fx.client;
 
 /** A read was abandoned because it exceeded the caller's bounds. */
 public final class TooLargeException extends ClientException {
-    private static final long serialVersionUID = 1L;
-
     private final int count;
 
     public TooLargeException(int count) {

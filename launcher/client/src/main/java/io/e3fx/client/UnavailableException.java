@@ -10,8 +10,6 @@ import java.util.stream.Collectors;
  */
 public final class UnavailableException extends EtcdException {
 
-    private static final long serialVersionUID = 1L;
-
     private final transient List<Attempt> attempts;
 
     public UnavailableException(List<Attempt> attempts, Throwable cause) {

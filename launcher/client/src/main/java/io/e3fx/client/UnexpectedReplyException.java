@@ -9,8 +9,6 @@ import io.e3fx.client.transport.FailureCause;
  */
 public final class UnexpectedReplyException extends EtcdException {
 
-    private static final long serialVersionUID = 1L;
-
     private final int httpStatus;
     private final FailureCause failureCause;
 

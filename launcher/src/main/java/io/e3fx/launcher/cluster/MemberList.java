@@ -45,8 +45,6 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
 
     /** Thrown when the cluster did not accept a change, so that the membership is unchanged. */
     static final class NotAcceptedException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         private final String message;
 
         NotAcceptedException(String message, Throwable cause) {

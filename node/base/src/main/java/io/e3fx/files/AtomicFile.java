@@ -46,8 +46,6 @@ public final class AtomicFile implements Closeable {
 
     /** Thrown if Windows still rejects a rename after all retries. */
     public static final class BlockedException extends IOException {
-        private static final long serialVersionUID = 1;
-
         private BlockedException(String message, IOException cause) {
             super(message, cause);
         }

@@ -60,8 +60,6 @@ public enum JsonStyle {
     }
 
     private static final class GoEscapes extends JsonpCharacterEscapes {
-        private static final long serialVersionUID = 1L;
-
         @Override
         public int[] getEscapeCodesForAscii() {
             int[] codes = standardAsciiEscapesForJSON();

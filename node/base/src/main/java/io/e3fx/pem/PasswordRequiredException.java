@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** A private key is encrypted, and no password was given. */
 public final class PasswordRequiredException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     public PasswordRequiredException(String message) {
         super(message);
     }

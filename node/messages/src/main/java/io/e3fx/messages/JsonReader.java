@@ -54,8 +54,6 @@ public final class JsonReader {
 
     /** The text is valid JSON but does not match the message type. */
     public static final class MismatchException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         MismatchException(String message) {
             super("proto: " + message);
         }

@@ -2,7 +2,6 @@ package io.e3fx.node.config;
 
 /** The configuration is invalid. Carries the message for standard error and the process exit status. */
 public final class ConfigException extends Exception {
-    private static final long serialVersionUID = 1L;
     private static final int STATUS_UNPARSABLE = 2;
     private static final int STATUS_OTHER = 1;
     private static final String SEE_HELP = " See '" + Usage.COMMAND + " --help'.";

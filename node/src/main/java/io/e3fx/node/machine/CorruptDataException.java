@@ -5,8 +5,6 @@ package io.e3fx.node.machine;
  * exit: a stopped member is safer than one that diverges.
  */
 public final class CorruptDataException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     public CorruptDataException(String message) {
         super(message);
     }

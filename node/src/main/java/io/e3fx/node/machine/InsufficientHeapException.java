@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** The heap is too small. The one-line message is meant for the user and includes the remedy. */
 public final class InsufficientHeapException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     InsufficientHeapException(String message) {
         super(message);
     }

@@ -5,8 +5,6 @@ public final class NotCommittedException extends Exception {
     /** The message prefix for a command that exceeds another member's size limit. That member's ID is appended. */
     public static final String TOO_LARGE = "etcdserver: request is too large for member ";
 
-    private static final long serialVersionUID = 1L;
-
     public NotCommittedException(String message) {
         super(message);
     }

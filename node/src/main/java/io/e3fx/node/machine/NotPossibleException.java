@@ -5,8 +5,6 @@ package io.e3fx.node.machine;
  * the sender of the request.
  */
 public final class NotPossibleException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     public NotPossibleException(String message) {
         super(message);
     }

@@ -25,8 +25,6 @@ public final class SharedRoot {
 
     /** The change was applied in the requested API, but perhaps not in the other. The message is for the client. */
     public static final class PartialChangeException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         private PartialChangeException(EtcdApi applied) {
             super("auth: the change was applied in %s, but is not confirmed in %s: repeat it there"
                     .formatted(applied.text(), other(applied).text()));

@@ -44,8 +44,6 @@ final class PeerConnection implements AutoCloseable {
 
     /** The other side sent a message above this member's limit. */
     static final class TooLongException extends IOException {
-        private static final long serialVersionUID = 1L;
-
         TooLongException(int bytes) {
             super("a message of " + bytes + " bytes");
         }

@@ -5,8 +5,6 @@ import java.util.Arrays;
 
 /** Signals that a call to another member failed. */
 public final class PeerException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     private final Reason reason;
 
     /** Why the call failed, which tells the caller whether it may have been executed. */

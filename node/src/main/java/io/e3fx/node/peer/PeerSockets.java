@@ -46,8 +46,6 @@ final class PeerSockets {
 
     /** The peer uses an unknown protocol or protocol version. */
     static final class OtherReleaseException extends IOException {
-        private static final long serialVersionUID = 1L;
-
         OtherReleaseException() {
             super("an incompatible release of e3fx, or another program");
         }

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Signals that the member cannot run with its data, but could join its cluster again with an empty directory. */
 public class UnusableDataException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     public UnusableDataException(String message) {
         super(message);
     }

@@ -53,8 +53,6 @@ record Query(
 
     /** Matching the pattern against a name or value timed out. */
     static final class TooSlowException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         private final transient TreePath key;
 
         TooSlowException(TreePath key) {

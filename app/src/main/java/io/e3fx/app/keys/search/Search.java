@@ -493,7 +493,6 @@ final class Search implements TreeSink {
     }
 
     private static final class LimitException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
         private final transient End end;
 
         LimitException(End end) {

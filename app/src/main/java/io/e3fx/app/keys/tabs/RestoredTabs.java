@@ -89,8 +89,6 @@ public final class RestoredTabs {
     }
 
     private static final class ChildFoundException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
         ChildFoundException() {
             super("seen", null, false, false);
         }

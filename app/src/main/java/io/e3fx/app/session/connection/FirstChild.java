@@ -13,8 +13,6 @@ import java.util.Optional;
  * child.
  */
 public final class FirstChild extends RuntimeException implements Listing {
-    private static final long serialVersionUID = 1;
-
     private transient Optional<KeyNode> child = Optional.empty();
 
     private FirstChild() {

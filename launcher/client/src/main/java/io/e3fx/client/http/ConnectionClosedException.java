@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** The connection was closed after a request had begun, and before its response did. */
 final class ConnectionClosedException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     ConnectionClosedException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -5,8 +5,6 @@ import java.io.IOException;
 /** A response is not valid for the etcd API, or exceeds the size limits. */
 public final class MalformedException extends IOException {
 
-    private static final long serialVersionUID = 1L;
-
     public MalformedException(String problem) {
         super(problem);
     }

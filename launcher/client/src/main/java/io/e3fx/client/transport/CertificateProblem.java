@@ -66,8 +66,6 @@ public sealed interface CertificateProblem {
 
     /** Carries a problem through the JDK and Jetty, as the cause of their exceptions. */
     final class Failure extends CertificateException {
-        private static final long serialVersionUID = 1L;
-
         private final transient CertificateProblem problem;
 
         public Failure(CertificateProblem problem, Throwable cause) {

@@ -6,8 +6,6 @@ import java.time.Duration;
 /** The request was sent, but no response arrived in time. */
 public final class NoResponseException extends IOException {
 
-    private static final long serialVersionUID = 1L;
-
     public NoResponseException(Duration timeout, Throwable cause) {
         super("no response within " + timeout.toMillis() + " ms", cause);
     }

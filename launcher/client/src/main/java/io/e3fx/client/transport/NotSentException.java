@@ -5,8 +5,6 @@ import java.io.IOException;
 /** The request was not sent, because connecting to the member or verifying it failed. */
 public final class NotSentException extends IOException {
 
-    private static final long serialVersionUID = 1L;
-
     public NotSentException(String problem, Throwable cause) {
         super(problem, cause);
     }

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** A failure at one endpoint, with a cause that the client has found itself. */
 public class TransportException extends IOException implements FailureCause.Classified {
-    private static final long serialVersionUID = 1L;
-
     private final FailureCause failureCause;
 
     public TransportException(FailureCause failureCause, String problem) {

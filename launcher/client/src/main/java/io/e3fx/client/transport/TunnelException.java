@@ -4,8 +4,6 @@ import java.net.ConnectException;
 
 /** A tunnel does not lead to the member. Unlike for a refused connection, the message says why. */
 public final class TunnelException extends ConnectException implements FailureCause.Classified {
-    private static final long serialVersionUID = 1L;
-
     public TunnelException(String problem) {
         super(problem);
     }

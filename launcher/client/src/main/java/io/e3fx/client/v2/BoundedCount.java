@@ -88,8 +88,6 @@ final class BoundedCount implements Listing {
     /** Thrown to abort a listing that would take the count above {@code MAX_KEYS}. */
     private static final class LimitReached extends RuntimeException {
 
-        private static final long serialVersionUID = 1;
-
         LimitReached() {
             super(null, null, false, false);
         }

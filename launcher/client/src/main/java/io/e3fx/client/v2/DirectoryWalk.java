@@ -119,8 +119,6 @@ public final class DirectoryWalk {
 
     /** Wraps the sink's checked exception, so that it can propagate through a {@link Listing} callback. */
     private static final class SinkException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         private final EtcdException failure;
 
         SinkException(EtcdException failure) {

@@ -5,8 +5,6 @@ import io.e3fx.keyspace.task.Messages;
 /** Thrown when a file cannot be imported. Immutable. */
 public final class InvalidFileException extends Exception {
 
-    private static final long serialVersionUID = 1;
-
     /** Why the file cannot be imported. Each constant's message has the resource bundle key {@code file.fault.NAME}. */
     public enum Fault {
         /** The file does not exist. Message argument: the path. */

@@ -9,8 +9,6 @@ import io.e3fx.launcher.cluster.spec.ClusterName;
 /** Thrown when a command fails. The message is a single line for the user. */
 public final class CommandFailure extends Exception {
 
-    private static final long serialVersionUID = 1L;
-
     private final int exitCode;
 
     public CommandFailure(int exitCode, String message) {

@@ -19,8 +19,6 @@ public interface LocalChecks {
 
     /** Has a message for the user. The command exits as it does if no endpoint responds. */
     final class ClusterGoneException extends IllegalArgumentException {
-        private static final long serialVersionUID = 1L;
-
         public ClusterGoneException(String message) {
             super(message);
         }

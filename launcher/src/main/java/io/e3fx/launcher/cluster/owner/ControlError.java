@@ -3,8 +3,6 @@ package io.e3fx.launcher.cluster.owner;
 /** Thrown when a call of the control API is rejected. The message is for the user. */
 final class ControlError extends IllegalArgumentException {
 
-    private static final long serialVersionUID = 1L;
-
     /** The HTTP statuses of the control API. */
     enum Status {
         OK(200, "OK"),

@@ -12,8 +12,6 @@ import java.util.Optional;
 public sealed class ClusterException extends Exception
         permits ClusterInUseException, NotRunningException, OwnerLeavingException {
 
-    private static final long serialVersionUID = 1L;
-
     private final transient Optional<ClusterRejection> rejection;
 
     public ClusterException(String message) {

@@ -3,8 +3,6 @@ package io.e3fx.launcher.cluster.spec;
 /** Thrown when an operation requires a running cluster, but the cluster is stopped. */
 public final class NotRunningException extends ClusterException {
 
-    private static final long serialVersionUID = 1L;
-
     public NotRunningException(String cluster) {
         super("cluster '" + cluster + "' is not running: start it with '" + ClusterName.commandLine("up", cluster)
                 + "'");

@@ -55,8 +55,6 @@ final class AdminFaults {
 
     /** An invalid request; the message says what is expected. */
     private static final class BadRequestException extends Exception {
-        private static final long serialVersionUID = 1;
-
         BadRequestException(String message) {
             super(message);
         }

@@ -236,8 +236,6 @@ public final class GoSyntax {
 
     /** The text is not valid JSON. */
     public static final class SyntaxException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         SyntaxException(String message) {
             super(message);
         }

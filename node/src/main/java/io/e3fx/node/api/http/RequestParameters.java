@@ -27,8 +27,6 @@ public record RequestParameters(List<Parameter> parameters) {
 
     /** The form cannot be parsed. The message matches etcd's. */
     public static final class MalformedException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         MalformedException(String problem) {
             super(problem, null, false, false);
         }

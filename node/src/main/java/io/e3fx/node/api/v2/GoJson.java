@@ -40,8 +40,6 @@ final class GoJson {
 
     /** The input is not JSON, or does not have the expected structure. */
     static final class MismatchException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         MismatchException(String message) {
             super(message);
         }

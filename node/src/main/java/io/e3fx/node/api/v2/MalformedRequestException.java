@@ -6,8 +6,6 @@ import io.e3fx.node.v2.V2ErrorCode;
 
 /** A request could not be parsed. Carries a v2 error with index 0. */
 final class MalformedRequestException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final transient StoreError error;
 
     MalformedRequestException(V2ErrorCode code, String cause) {

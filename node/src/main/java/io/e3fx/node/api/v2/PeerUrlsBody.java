@@ -133,8 +133,6 @@ final class PeerUrlsBody {
 
     /** The document is invalid; the message says why. */
     static final class MalformedException extends Exception {
-        private static final long serialVersionUID = 1L;
-
         MalformedException(String message) {
             super(message);
         }

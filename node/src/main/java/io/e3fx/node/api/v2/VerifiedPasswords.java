@@ -37,8 +37,6 @@ final class VerifiedPasswords {
         random.nextBytes(keyBytes);
         key = new SecretKeySpec(keyBytes, ALGORITHM);
         tags = new LinkedHashMap<>(16, 0.75f, true) {
-            private static final long serialVersionUID = 1L;
-
             @Override
             protected boolean removeEldestEntry(Map.Entry<String, byte[]> eldest) {
                 return size() > maxUsers;

@@ -26,8 +26,6 @@ final class AuthTokens {
      * The logins, least recently used first. The map key is the token without its Raft index suffix. Guarded by this.
      */
     private final Map<String, Login> logins = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Login> eldest) {
             return size() > MAX_TOKENS;

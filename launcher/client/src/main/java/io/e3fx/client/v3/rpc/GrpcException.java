@@ -19,8 +19,6 @@ public final class GrpcException extends Exception implements FailureCause.Class
     static final int UNAVAILABLE = 14;
     static final int UNAUTHENTICATED = 16;
 
-    private static final long serialVersionUID = 1L;
-
     private final int status;
     private final String text;
     private final FailureCause failureCause;

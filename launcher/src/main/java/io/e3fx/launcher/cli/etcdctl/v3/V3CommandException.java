@@ -3,8 +3,6 @@ package io.e3fx.launcher.cli.etcdctl.v3;
 /** Thrown to exit a command with an error message and a status. */
 final class V3CommandException extends Exception {
 
-    private static final long serialVersionUID = 1L;
-
     // etcdctl's exit statuses.
     static final int FAILED = 1;
     static final int NO_CONNECTION = 2;

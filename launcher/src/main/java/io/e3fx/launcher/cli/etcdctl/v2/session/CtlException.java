@@ -3,8 +3,6 @@ package io.e3fx.launcher.cli.etcdctl.v2.session;
 /** A client-side failure of a command: invalid arguments or a timeout. */
 public final class CtlException extends Exception {
 
-    private static final long serialVersionUID = 1L;
-
     /** The kind of the failure, which decides the exit status. */
     enum Kind {
         /** The arguments are invalid. */

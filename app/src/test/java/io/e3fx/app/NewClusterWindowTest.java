@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.local.LocalClusterControl;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -74,7 +75,8 @@ class NewClusterWindowTest extends KitWindow {
     @Test
     void startAsksForTheUnfinishedSeedAndRejectsOtherKeys() throws Throwable {
         Path folder = new ClusterHome(home).folder("half");
-        try (SpooledFile seed = new SpooledFile(Files.writeString(home.resolve("seed.env"), "a=1"))) {
+        try (SpooledFile seed =
+                new SpooledFile(Files.writeString(home.resolve("seed.env"), "a=1"), "", '/', ReadOptions.DEFAULT)) {
             LocalClusterControl.create(folder, ClusterSpec.ANY.withSeed(Optional.of(seed)));
         }
         restart(() -> {});

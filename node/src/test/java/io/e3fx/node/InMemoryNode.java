@@ -146,7 +146,7 @@ public final class InMemoryNode implements AutoCloseable {
     private static ApiSettings settings(int port, Optional<ServerTls> tls) {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         return new ApiSettings(
-                List.of(new ApiSettings.Listener(address, tls)),
+                List.of(new ApiSettings.Listener(address, tls, ApiSettings.Protocols.ALL, false)),
                 List.of(new MemberUrl("http://127.0.0.1:" + port)),
                 ApiSettings.Access.DEFAULT);
     }

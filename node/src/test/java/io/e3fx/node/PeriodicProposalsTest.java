@@ -18,7 +18,7 @@ import io.e3fx.node.v2.Bytes;
 import io.e3fx.node.v2.Content;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
-import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -92,7 +92,7 @@ class PeriodicProposalsTest {
     void ignoresKeysWithoutTtl() {
         settled();
         cluster.apply(new Command.V2Write(
-                new KeyCommand.Set(KeyPath.of("/a"), new Content.Value(Bytes.of("1")), Expiry.NEVER), NOW));
+                new KeyCommand.Set(KeyPaths.of("/a"), new Content.Value(Bytes.of("1")), Expiry.NEVER), NOW));
         now = Instant.MAX;
         proposals.tick();
         assertThat(cluster.proposed).isEmpty();
@@ -205,7 +205,7 @@ class PeriodicProposalsTest {
 
     private static Command<?> expiring(String key, long ttlSeconds) {
         return new Command.V2Write(
-                new KeyCommand.Set(KeyPath.of(key), new Content.Value(Bytes.of("1")), Expiry.after(ttlSeconds, NOW)),
+                new KeyCommand.Set(KeyPaths.of(key), new Content.Value(Bytes.of("1")), Expiry.after(ttlSeconds, NOW)),
                 NOW);
     }
 

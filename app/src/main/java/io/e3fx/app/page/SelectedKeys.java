@@ -37,7 +37,10 @@ public record SelectedKeys(
         return shown == null ? OptionalLong.empty() : OptionalLong.of(shown);
     }
 
-    /** The source for an export or a copy; see {@link ShownCluster#committedKeys}. */
+    /**
+     * Returns the source of keys for an export or a copy. That is the past revision if one is displayed, and otherwise
+     * the live cluster. It is never a single member's local data, which may lack committed writes.
+     */
     public KeyAccess committedKeys() {
         return source.isPast() ? source.keys() : cluster.access();
     }

@@ -55,14 +55,6 @@ public interface ShownCluster {
         readFrom(new KeySource.Live(access()));
     }
 
-    /**
-     * Returns the source of keys for an export or a copy. That is the past revision if one is displayed, and otherwise
-     * the live cluster. It is never a single member's local data, which may lack committed writes.
-     */
-    default KeyAccess committedKeys() {
-        return source().isPast() ? source().keys() : access();
-    }
-
     /** The guard that protects Kubernetes keys. {@link #access} consults it before each write. */
     KubernetesGuard kubernetesGuard();
 

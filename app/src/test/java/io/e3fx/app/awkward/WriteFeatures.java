@@ -23,7 +23,9 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.keyspace.formats.ImportSource;
 import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.keyspace.plan.DeleteCount;
 import io.e3fx.keyspace.plan.Differences;
@@ -38,6 +40,7 @@ import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.DeleteCounter;
 import io.e3fx.keyspace.tree.PlanRows;
+import io.e3fx.keyspace.tree.ShownRevisions;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
@@ -141,7 +144,7 @@ final class WriteFeatures {
     /** Previews deleting a selection that consists of all keys at or below the path. */
     private Step previewDeletion(String path, List<KeyNode> selection) throws EtcdException, InterruptedException {
         Plan uncounted = PlanRows.deleting(selection, cell.session().revision());
-        Plan plan = uncounted.with(DeleteCounter.count(keys, uncounted.deletes()));
+        Plan plan = DeleteCounter.preview(keys, uncounted.deletes(), _ -> {}).planWithout(new BitSet());
         int count = ReportedFailure.require(
                         DeleteCount.Exact.class, plan.deleteCount().orElseThrow())
                 .keys();
@@ -209,7 +212,8 @@ final class WriteFeatures {
                 () -> applyAll(
                         planner()
                                 .compareFile(
-                                        file,
+                                        ImportSource.of(file),
+                                        ReadOptions.DEFAULT,
                                         new KeyNaming(false, TreePath.SLASH),
                                         "/app",
                                         Plan.Kind.FROM_FILE,
@@ -243,7 +247,7 @@ final class WriteFeatures {
                         .mapToObj(index -> names.get(index) + ",imported," + (3600 + index) + "\n")
                         .collect(Collectors.joining("", "key,value,ttl\n", "")));
         ConnectionSettings access = cell.session().access();
-        try (SpooledFile spooled = new SpooledFile(file);
+        try (SpooledFile spooled = new SpooledFile(file, "", '/', ReadOptions.DEFAULT);
                 V3Client client = new V3Client(access.endpoints(), access.options())) {
             cell.check(
                     cell.fixture().keepsQuorum(),
@@ -330,7 +334,14 @@ final class WriteFeatures {
                 cell.fixture().keepsQuorum(),
                 task(
                         KeyTally.of(KeyTally.Effect.UPDATE, paths.size()),
-                        access -> new TtlRun(access, paths, change, TtlRun.Notice.NOTIFY, LIMITS, cell.clock())),
+                        access -> new TtlRun(
+                                access,
+                                paths,
+                                ShownRevisions.NONE,
+                                change,
+                                TtlRun.Notice.NOTIFY,
+                                LIMITS,
+                                cell.clock())),
                 after -> selected.forEach(
                         (name, entry) -> after.keys().put(name, new Entry(entry.value(), FlatKeys.NEW_LEASE))));
     }

@@ -10,8 +10,11 @@ import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterListener;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
+import io.e3fx.launcher.cluster.spec.Security;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +51,12 @@ public final class FakeControl implements ClusterControl {
                 new MemberPorts(port, port + 1),
                 MemberLayout.Origin.INITIAL,
                 folder.resolve(name),
-                folder.resolve(name + ".log"));
+                folder.resolve(name + ".log"),
+                new LocalAccess(
+                        folder.resolve(name + ".log").resolveSibling(""),
+                        Security.NONE,
+                        Optional.empty(),
+                        Optional.empty()));
     }
 
     public static ClusterStatus status(Path folder, List<ClusterStatus.ObservedMember> members) {
@@ -57,7 +65,8 @@ public final class FakeControl implements ClusterControl {
                         folder,
                         members.stream()
                                 .map(ClusterStatus.ObservedMember::member)
-                                .toList()),
+                                .toList(),
+                        ClusterSettings.NONE),
                 ClusterStatus.Ownership.OWNED,
                 OptionalLong.empty(),
                 members);

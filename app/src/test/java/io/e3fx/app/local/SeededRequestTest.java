@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.ui.Texts;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.nio.file.Files;
@@ -16,8 +17,11 @@ class SeededRequestTest {
     @Test
     void givesEachAttemptItsOwnSeed(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("seed.env"), "a=1");
-        ClusterRequest request =
-                new SeededRequest(ClusterRequest.ANY, new SpooledFile(file), () -> new SpooledFile(file), Texts.load());
+        ClusterRequest request = new SeededRequest(
+                ClusterRequest.ANY,
+                new SpooledFile(file, "", '/', ReadOptions.DEFAULT),
+                () -> new SpooledFile(file, "", '/', ReadOptions.DEFAULT),
+                Texts.load());
 
         for (int attempt = 0; attempt < 3; attempt++) {
             try (SpooledFile seed = request.spec().seed().orElseThrow()) {

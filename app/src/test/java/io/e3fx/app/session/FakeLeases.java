@@ -91,14 +91,6 @@ public final class FakeLeases implements LeaseAccess {
     }
 
     @Override
-    public synchronized Optional<Lease> ofKey(Key key) throws EtcdException {
-        respond();
-        return leases.values().stream()
-                .filter(lease -> lease.keys().contains(key))
-                .findFirst();
-    }
-
-    @Override
     public synchronized long grant(Duration time) throws EtcdException {
         respond();
         long id = leases.isEmpty() ? 1 : leases.lastKey() + 1;

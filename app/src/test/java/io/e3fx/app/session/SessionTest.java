@@ -16,6 +16,7 @@ import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.RawRequest;
@@ -202,8 +203,12 @@ class SessionTest {
             Thread.currentThread().interrupt();
             task.run();
         }))) {
-            WatchLoop watch =
-                    new WatchLoop(other, TreePath.ROOT, new ClusterIdentity("/", kit.clock()), _ -> {}, kit.clock());
+            WatchLoop watch = new WatchLoop(
+                    other,
+                    TreePath.ROOT,
+                    new ClusterIdentity("/", kit.clock(), Optional.empty(), new PasswordGuard.Sightings()),
+                    _ -> {},
+                    kit.clock());
             MemberPollLoop poll = new MemberPollLoop(
                     other, access, watch, TwinCheck.of(other), _ -> Optional.empty(), interrupted, _ -> {}, _ -> {});
             poll.run();

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.client.Key;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.formats.ImportSource;
 import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.OperationLimits;
@@ -109,7 +111,8 @@ record ModelPlans(User user, Map<String, Entry> shown) {
         });
         Differences preview = planner()
                 .compareFile(
-                        Files.writeString(file, csv),
+                        ImportSource.of(Files.writeString(file, csv)),
+                        ReadOptions.DEFAULT,
                         new KeyNaming(false, TreePath.SLASH),
                         directory,
                         Plan.Kind.FROM_FILE,

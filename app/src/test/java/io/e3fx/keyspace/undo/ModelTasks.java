@@ -18,6 +18,7 @@ import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.PlanRows;
+import io.e3fx.keyspace.tree.ShownRevisions;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TtlRun;
@@ -122,6 +123,6 @@ record ModelTasks(KeyAccess keys, Map<String, Entry> shown) {
                 "TTL " + names.size() + " from " + names.getFirst(),
                 requested,
                 true,
-                access -> new TtlRun(access, paths, change, notice, LIMITS, CLOCK));
+                access -> new TtlRun(access, paths, ShownRevisions.NONE, change, notice, LIMITS, CLOCK));
     }
 }

@@ -14,8 +14,10 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.formats.ImportSource;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
@@ -142,7 +144,8 @@ abstract class MutationModelIT {
         ModelPlans plans = new ModelPlans(new ModelPlans.User(session, _ -> true), Map.of());
         assertThatThrownBy(() -> plans.planner()
                         .compareFile(
-                                file,
+                                ImportSource.of(file),
+                                ReadOptions.DEFAULT,
                                 new KeyNaming(false, TreePath.SLASH),
                                 "/csv",
                                 Plan.Kind.FROM_FILE,

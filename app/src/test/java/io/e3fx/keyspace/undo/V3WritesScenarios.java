@@ -28,6 +28,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.disk.DiskLists;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
@@ -191,9 +192,9 @@ abstract class V3WritesScenarios {
         putLeased("/a/1", "/a/2", "/a/3");
         putLeased("/a/4");
         assertThat(run(plan(Kind.IMPORT, "/a", "/b")).isAllDone()).isTrue();
-        assertThat(other.leases().ofKey(Key.of("/b/1")).orElseThrow().keys())
+        assertThat(Writes.leaseOf(other, "/b/1").keys())
                 .containsExactly(Key.of("/b/1"), Key.of("/b/2"), Key.of("/b/3"));
-        assertThat(other.leases().ofKey(Key.of("/b/4")).orElseThrow().keys()).containsExactly(Key.of("/b/4"));
+        assertThat(Writes.leaseOf(other, "/b/4").keys()).containsExactly(Key.of("/b/4"));
         assertThat(plan(Kind.IMPORT, "/a/4", "/c").canSkipPreview())
                 .as("skips the preview")
                 .isFalse();
@@ -353,7 +354,8 @@ abstract class V3WritesScenarios {
         Plan plan = plan(Kind.IMPORT, "/", "/copy");
 
         assertThat(run(plan).failures())
-                .containsExactly(new TaskFailure.Blocked(Key.of("/copy/k"), TaskFailure.Blocked.Reason.DUPLICATE));
+                .containsExactly(new TaskFailure.Blocked(
+                        Key.of("/copy/k"), TaskFailure.Blocked.Reason.DUPLICATE, Key.of("/copy/k")));
         assertThat(value("/copy/k")).isEqualTo("with a slash");
     }
 
@@ -471,7 +473,8 @@ abstract class V3WritesScenarios {
     private Plan restoring(List<KeyEntry> nodes) throws Exception {
         Set<Long> leases =
                 nodes.stream().map(KeyEntry::lease).filter(lease -> lease != 0).collect(Collectors.toSet());
-        return Plan.restoring(nodes, keys.revisions().orElseThrow().liveLeases(leases), clock.instant());
+        return Plan.restoring(
+                nodes, keys.revisions().orElseThrow().liveLeases(leases), clock.instant(), new DiskLists());
     }
 
     /** Sends a raw request as the Requests pane does, and returns the response. The JSON may use single quotes. */

@@ -46,16 +46,11 @@ public final class ClusterIdentity {
     private boolean isRetired;
 
     /**
-     * Creates an identity that is not pinned to a cluster yet.
+     * Creates an identity that is pinned from the start if {@code expectedId} is present.
      *
      * @param directory a directory that the user may read. The v2 client checks for a quorum by reading a key in this
      *     directory, because the user may have no access to the root.
      */
-    public ClusterIdentity(String directory, Scheduler clock) {
-        this(directory, clock, Optional.empty(), new PasswordGuard.Sightings());
-    }
-
-    /** Creates an identity that is pinned from the start if {@code expectedId} is present. */
     public ClusterIdentity(
             String directory, Scheduler clock, Optional<String> expectedId, PasswordGuard.Sightings seen) {
         this.passwordGuard = new PasswordGuard(this::pinnedId, seen);

@@ -12,6 +12,7 @@ import io.e3fx.testkit.Untimed;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,8 @@ class ClusterIdentityTest {
 
     private static final String CONFIRMATION = "GET /v2/keys/_e3fx?quorum=true";
 
-    private final ClusterIdentity identity = new ClusterIdentity("/", Scheduler.SYSTEM);
+    private final ClusterIdentity identity =
+            new ClusterIdentity("/", Scheduler.SYSTEM, Optional.empty(), new PasswordGuard.Sightings());
     private volatile String clusterId = "aa";
     private volatile int etcdIndex = 20;
     private volatile boolean hasQuorum = true;

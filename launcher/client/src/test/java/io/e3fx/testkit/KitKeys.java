@@ -4,6 +4,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.Retries;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.connect.ClusterClients;
@@ -60,7 +61,11 @@ public final class KitKeys extends RecordedKeys {
     public void use(ApiVersion api) {
         this.api = api;
         client = ClusterClients.open(
-                api, cluster.endpoints(), kit.options().withCluster(new ClusterIdentity("/", kit.clock())));
+                api,
+                cluster.endpoints(),
+                kit.options()
+                        .withCluster(new ClusterIdentity(
+                                "/", kit.clock(), Optional.empty(), new PasswordGuard.Sightings())));
         keys = client.keys();
         otherClient = cluster.otherClient(api);
         otherKeys = otherClient.keys();

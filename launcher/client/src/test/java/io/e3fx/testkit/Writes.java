@@ -1,10 +1,13 @@
 package io.e3fx.testkit;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.client.kv.WriteOutcome;
+import io.e3fx.client.lease.Lease;
+import io.e3fx.client.v3.V3Client;
 
 /** Writes that a test expects to succeed. */
 public final class Writes {
@@ -21,5 +24,12 @@ public final class Writes {
             case WriteOutcome.Unknown(EtcdException failure) -> throw failure;
             case WriteOutcome.Conflict conflict -> throw new AssertionError(conflict);
         };
+    }
+
+    /** Reads the lease of a key, which must have one. */
+    public static Lease leaseOf(V3Client client, String key) throws EtcdException, InterruptedException {
+        return client.leases()
+                .read(client.keys().get(Key.of(key)).orElseThrow().lease())
+                .orElseThrow();
     }
 }

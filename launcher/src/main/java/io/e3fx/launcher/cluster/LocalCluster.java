@@ -384,12 +384,6 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Returns the command line that starts the member manually. */
-    public NodeCommand command(String member) {
-        ClusterLayout now = layout();
-        return NodeCommand.of(runtime, now, now.member(member));
-    }
-
     MemberChanges changes() {
         return changes;
     }

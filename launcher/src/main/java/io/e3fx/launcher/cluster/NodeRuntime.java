@@ -94,11 +94,6 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
         return javaHome.resolve("bin").resolve(OperatingSystem.current().executable("java"));
     }
 
-    /** The command that runs the node with these arguments. */
-    List<String> command(List<String> arguments) {
-        return command(List.of(), arguments);
-    }
-
     /** Returns the command that runs the node with additional JVM options, which override the defaults. */
     public List<String> command(List<String> jvmOptions, List<String> arguments) {
         List<String> command = new ArrayList<>();

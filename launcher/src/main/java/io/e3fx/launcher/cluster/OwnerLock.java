@@ -92,7 +92,7 @@ final class OwnerLock {
         }
         String urls = String.join(",", own.stream().map(Endpoint::toString).toList());
         return new ClusterInUseException(
-                ClusterRejection.of(ClusterRejection.Reason.IN_USE, Long.toString(pid.getAsLong()), urls), own);
+                ClusterRejection.of(ClusterRejection.Reason.IN_USE, Long.toString(pid.getAsLong()), urls));
     }
 
     private static FileChannel lockFile(ClusterFiles files) throws IOException, ClusterException {

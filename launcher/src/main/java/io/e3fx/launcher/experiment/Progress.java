@@ -15,9 +15,7 @@ final class Progress {
      * Thrown to end a cancelled experiment. Cancellation does not interrupt the thread, because that could leave a
      * member half wiped.
      */
-    static final class CancelledException extends Exception {
-        private static final long serialVersionUID = 1L;
-    }
+    static final class CancelledException extends Exception {}
 
     private final Consumer<ExperimentEvent> listener;
     private final CountDownLatch cancelled = new CountDownLatch(1);

@@ -120,10 +120,6 @@ public record FindingText(String cause, Finding finding, String title, String re
         return of(finding, Instant.EPOCH, (_, _) -> "").cause();
     }
 
-    public Finding.Severity severity() {
-        return finding.severity();
-    }
-
     public boolean offersReclaim() {
         return finding instanceof Finding.NearQuota
                 || (finding instanceof Finding.AlarmActive alarmed && alarmed.kind() == Alarm.Kind.NOSPACE);

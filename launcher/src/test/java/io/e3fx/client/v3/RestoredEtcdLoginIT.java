@@ -11,10 +11,12 @@ import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.launcher.cluster.RealEtcdCluster;
 import io.e3fx.testkit.Needs;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,8 +35,10 @@ class RestoredEtcdLoginIT {
     void signedInClientReportsTheRestoredCluster() throws Exception {
         ClientOptions root = ClientOptions.defaults().withCredentials(new Credentials("root", "secret"));
         try (RealEtcdCluster etcd = RealEtcdCluster.start(folder, 1);
-                V3Client client =
-                        new V3Client(etcd.endpoints(), root.withCluster(new ClusterIdentity("/", root.scheduler())))) {
+                V3Client client = new V3Client(
+                        etcd.endpoints(),
+                        root.withCluster(new ClusterIdentity(
+                                "/", root.scheduler(), Optional.empty(), new PasswordGuard.Sightings())))) {
             String at = "--endpoints=" + etcd.endpoints().getFirst();
             String backup = folder.resolve("backup.db").toString();
             etcdctl(at, "user", "add", "root:secret");

@@ -8,6 +8,7 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
@@ -72,7 +73,7 @@ class ClusterSetupIT {
         List<ClusterEvent> events = new CopyOnWriteArrayList<>();
         ClusterSpec spec = ClusterSpec.ANY
                 .withSecurity(new Security(false, true))
-                .withSeed(Optional.of(new SpooledFile(Path.of(seed))));
+                .withSeed(Optional.of(new SpooledFile(Path.of(seed), "", '/', ReadOptions.DEFAULT)));
         try (LocalCluster cluster = LocalCluster.open(folder, spec, NodeRuntime.find(), events::add);
                 V2Client v2 = new V2Client(cluster.layout().endpoints());
                 V3Client v3 = new V3Client(cluster.layout().endpoints(), ClientOptions.defaults())) {

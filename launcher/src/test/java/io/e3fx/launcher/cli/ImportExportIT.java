@@ -4,6 +4,7 @@ import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.LocalCluster;
@@ -161,7 +162,7 @@ class ImportExportIT {
 
     private static ClusterSpec seeded(String file) throws InvalidFileException {
         return new ClusterSpec(OptionalInt.of(1), OptionalInt.of(9_379))
-                .withSeed(Optional.of(new SpooledFile(Path.of(file))));
+                .withSeed(Optional.of(new SpooledFile(Path.of(file), "", '/', ReadOptions.DEFAULT)));
     }
 
     private String file(String name, String text) throws IOException {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberStats;
@@ -224,7 +225,9 @@ class MemberCommandsIT {
     private static V2Client client(String member) {
         return new V2Client(
                 List.of(cluster.layout().member(member).endpoint()),
-                ClientLimits.defaults().withTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(20)));
+                ClientOptions.defaults()
+                        .withLimits(
+                                ClientLimits.defaults().withTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(20))));
     }
 
     private static List<Member> members() throws Exception {

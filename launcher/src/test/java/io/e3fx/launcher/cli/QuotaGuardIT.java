@@ -10,6 +10,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -63,7 +64,7 @@ class QuotaGuardIT {
         try (RealEtcdCluster etcd =
                         RealEtcdCluster.start(folder.resolve("etcd"), 1, "--quota-backend-bytes=" + QUOTA_BYTES);
                 V3Client client = new V3Client(etcd.endpoints(), options);
-                SpooledFile file = new SpooledFile(path)) {
+                SpooledFile file = new SpooledFile(path, "", '/', ReadOptions.DEFAULT)) {
             if (isRestricted) {
                 for (String command : List.of(
                         "user add root:pw",

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,9 @@ class SecureClusterIT {
             assertThat(shell(ETCDCTL + "put a kept")).contains("OK");
             assertThat(shell("unset ETCDCTL_USER; " + ETCDCTL + "get a")).contains("permission denied");
             assertThat(curl(access, "/v2/keys/a -XPUT -d value=1")).contains("\"set\"");
-            assertThat(curl(new LocalAccess(folder, new Security(true, false)), "/v2/keys/a"))
+            assertThat(curl(
+                            new LocalAccess(folder, new Security(true, false), Optional.empty(), Optional.empty()),
+                            "/v2/keys/a"))
                     .contains("Insufficient credentials");
             assertThat(shell("curl -s --cacert \"$ETCDCTL_CACERT\" $ETCDCTL_ENDPOINTS/version"))
                     .isEmpty();
@@ -105,7 +108,7 @@ class SecureClusterIT {
             start(cluster);
             assertThat(shell(ETCDCTL + "put a 1")).contains("OK");
             assertThat(shell("unset ETCDCTL_USER; " + ETCDCTL + "get a")).contains("user name is empty");
-            assertThat(curl(new LocalAccess(folder, Security.NONE), "/v2/keys/"))
+            assertThat(curl(new LocalAccess(folder, Security.NONE, Optional.empty(), Optional.empty()), "/v2/keys/"))
                     .contains("Insufficient credentials");
             assertThat(curl(cluster.layout().access(), "/e3fx/v1/admin/root -XPUT"))
                     .contains("requires the admin token");

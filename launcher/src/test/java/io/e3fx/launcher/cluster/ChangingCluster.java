@@ -176,28 +176,30 @@ public final class ChangingCluster implements AutoCloseable {
         String initialCluster = members.stream()
                 .map(member -> member.name + "=" + member.peerUrl())
                 .collect(Collectors.joining(","));
-        List<String> command = new ArrayList<>(runtime.command(List.of(
-                "--name",
-                node.name,
-                "--data-dir",
-                dataDir(node).toString(),
-                "--listen-peer-urls",
-                node.peerUrl(),
-                "--initial-advertise-peer-urls",
-                node.peerUrl(),
-                "--listen-client-urls",
-                node.clientUrl(),
-                "--advertise-client-urls",
-                node.clientUrl(),
-                "--initial-cluster",
-                initialCluster,
-                "--initial-cluster-state",
-                state,
-                "--heartbeat-interval",
-                "50",
-                "--election-timeout",
-                "500",
-                "--exit-on-stdin-close")));
+        List<String> command = new ArrayList<>(runtime.command(
+                List.of(),
+                List.of(
+                        "--name",
+                        node.name,
+                        "--data-dir",
+                        dataDir(node).toString(),
+                        "--listen-peer-urls",
+                        node.peerUrl(),
+                        "--initial-advertise-peer-urls",
+                        node.peerUrl(),
+                        "--listen-client-urls",
+                        node.clientUrl(),
+                        "--advertise-client-urls",
+                        node.clientUrl(),
+                        "--initial-cluster",
+                        initialCluster,
+                        "--initial-cluster-state",
+                        state,
+                        "--heartbeat-interval",
+                        "50",
+                        "--election-timeout",
+                        "500",
+                        "--exit-on-stdin-close")));
         command.addAll(List.of(moreFlags));
         node.process = Optional.of(new ProcessBuilder(command)
                 .redirectErrorStream(true)

@@ -12,6 +12,7 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
@@ -47,7 +48,7 @@ class ClusterResetIT {
             ClusterLayout layout = cluster.start(
                     ClusterSpec.ANY
                             .withSecurity(new Security(false, true))
-                            .withSeed(Optional.of(new SpooledFile(file, "", TreePath.SLASH))),
+                            .withSeed(Optional.of(new SpooledFile(file, "", TreePath.SLASH, ReadOptions.DEFAULT))),
                     NodeRuntime.find());
             OwnerLink owner = OwnerLink.find(new ClusterFiles(layout.folder())).orElseThrow();
             try (V3Client client =

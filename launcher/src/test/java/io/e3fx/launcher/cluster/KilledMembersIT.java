@@ -62,7 +62,12 @@ class KilledMembersIT {
                 byHand.add(new ProcessBuilder(
                                 "sh",
                                 "-c",
-                                "exec " + Shell.SH.line(cluster.command(victim).arguments()))
+                                "exec "
+                                        + Shell.SH.line(NodeCommand.of(
+                                                        NodeRuntime.find(),
+                                                        cluster.layout(),
+                                                        cluster.layout().member(victim))
+                                                .arguments()))
                         .redirectErrorStream(true)
                         .redirectOutput(folder.resolve(victim + "-by-hand.log").toFile())
                         .start());

@@ -122,7 +122,12 @@ class LocalClusterIT {
         Process byHand = new ProcessBuilder(
                         "sh",
                         "-c",
-                        "exec " + Shell.SH.line(cluster.command("etcd2").arguments()))
+                        "exec "
+                                + Shell.SH.line(NodeCommand.of(
+                                                NodeRuntime.find(),
+                                                cluster.layout(),
+                                                cluster.layout().member("etcd2"))
+                                        .arguments()))
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("by-hand.log").toFile())
                 .start();
@@ -157,7 +162,8 @@ class LocalClusterIT {
         ClusterInUseException rejection = catchThrowableOfType(
                 ClusterInUseException.class, () -> LocalCluster.open(folder, NodeRuntime.find(), _ -> {}));
 
-        assertThat(rejection.endpoints()).isEqualTo(cluster.layout().endpoints());
+        assertThat(cluster.layout().endpoints())
+                .allSatisfy(url -> assertThat(rejection).hasMessageContaining(url.toString()));
     }
 
     @Test

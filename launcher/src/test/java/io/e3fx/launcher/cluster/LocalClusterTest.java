@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
@@ -81,11 +82,12 @@ class LocalClusterTest {
     void doesNotStartMemberWhileClusterIsClosing() {
         MemberLayout member = cluster.layout().members().getFirst();
         List<ClusterEvent> events = new ArrayList<>();
-        try (V2Client client = new V2Client(cluster.layout().endpoints(), ClientLimits.defaults())) {
+        try (V2Client client = new V2Client(
+                cluster.layout().endpoints(), ClientOptions.defaults().withLimits(ClientLimits.defaults()))) {
             NodeProcess process = new NodeProcess(
                     member,
                     runtime,
-                    cluster.command(member.name()),
+                    NodeCommand.of(runtime, cluster.layout(), cluster.layout().member(member.name())),
                     client,
                     new ProcessTableFile(new ClusterFiles(cluster.layout().folder())),
                     events::add);

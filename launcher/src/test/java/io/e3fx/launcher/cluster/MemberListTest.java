@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.FakeMember;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
+import io.e3fx.launcher.cluster.spec.Security;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,7 +69,17 @@ class MemberListTest {
         Files.writeString(Files.createDirectories(folder.resolve("member")).resolve("admin-token"), "token");
         MemberPorts ports = new MemberPorts(member.endpoint().uri().getPort(), PEER.getPort());
         return new MemberList(
-                List.of(new MemberLayout("etcd1", ports, MemberLayout.Origin.INITIAL, folder, folder.resolve("log"))),
+                List.of(new MemberLayout(
+                        "etcd1",
+                        ports,
+                        MemberLayout.Origin.INITIAL,
+                        folder,
+                        folder.resolve("log"),
+                        new LocalAccess(
+                                folder.resolve("log").resolveSibling(""),
+                                Security.NONE,
+                                Optional.empty(),
+                                Optional.empty()))),
                 Duration.ofSeconds(deadlineSeconds));
     }
 }

@@ -75,7 +75,7 @@ class NodeCommandTest {
 
     @Test
     void usesAotCacheIfPresent() {
-        assertThat(RUNTIME.withCache(Path.of("/opt/node.aot")).command(List.of("--name", "x")))
+        assertThat(RUNTIME.withCache(Path.of("/opt/node.aot")).command(List.of(), List.of("--name", "x")))
                 .containsSubsequence("-XX:AOTCache=/opt/node.aot", "-jar", "--name", "x");
     }
 

@@ -6,6 +6,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.KeyTally;
@@ -26,7 +27,7 @@ class FileImportTest {
         Key a = new Key(Bytes.of("a"));
         try (TestKit kit = new TestKit();
                 V3Client client = new V3Client(kit.cluster().endpoints(), kit.options());
-                SpooledFile file = new SpooledFile(path)) {
+                SpooledFile file = new SpooledFile(path, "", '/', ReadOptions.DEFAULT)) {
             FileImport run = new FileImport(file, Plan.Kind.FROM_FILE, client, () -> false);
             run.preview(plan -> assertThat(plan.tally()).isEqualTo(KeyTally.of(KeyTally.Effect.CREATE, 2)));
             Files.writeString(path, "b=edited\n");

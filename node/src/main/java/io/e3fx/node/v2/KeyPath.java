@@ -20,14 +20,6 @@ public record KeyPath(List<Bytes> names) {
         }
     }
 
-    /** Parses a path such as {@code /a/b}, ignoring leading, trailing and repeated slashes. */
-    public static KeyPath of(String text) {
-        Bytes bytes = Bytes.of(text);
-        byte[] raw = new byte[bytes.length()];
-        bytes.copyTo(raw, 0);
-        return parse(raw);
-    }
-
     /** Parses a path from bytes, ignoring leading, trailing and repeated slashes. */
     public static KeyPath parse(byte[] raw) {
         List<Bytes> names = new ArrayList<>();
@@ -54,11 +46,6 @@ public record KeyPath(List<Bytes> names) {
     /** Returns the last segment. Must not be called on the root. */
     public Bytes name() {
         return names.getLast();
-    }
-
-    /** Returns the parent directory. Must not be called on the root. */
-    public KeyPath parent() {
-        return first(names.size() - 1);
     }
 
     public KeyPath child(Bytes name) {

@@ -120,16 +120,11 @@ public record Keyspace(
     }
 
     /**
-     * Returns the changes to {@code keys} in one revision, in order. A watcher can call this for each revision in turn,
-     * so it misses no event and needs no event queue.
+     * Returns the changes in one revision that match {@code filter}, in order, as a {@link LazyList} if there are many.
+     * A watcher can call this for each revision in turn, so it misses no event and needs no event queue.
      *
      * @throws IllegalArgumentException if {@code atRevision} is below the compacted revision
      */
-    public List<V3Event> events(long atRevision, KeyRange keys) {
-        return events(atRevision, change -> keys.contains(change.key()));
-    }
-
-    /** Returns the changes in one revision that match {@code filter}, as a {@link LazyList} if there are many. */
     public List<V3Event> events(long atRevision, Predicate<KeyValue> filter) {
         if (atRevision < compactedRevision) {
             throw new IllegalArgumentException("compacted: " + atRevision);

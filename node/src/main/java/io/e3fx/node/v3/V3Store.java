@@ -33,7 +33,7 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
      * The result of a request.
      *
      * @param next the resulting store; if the request has advanced the revision,
-     *     {@code next.events(next.revision(), …)} returns the request's changes
+     *     {@code next.keyspace().events(next.revision(), …)} returns the request's changes
      * @param outcome the response for the caller
      */
     public record Transition<R extends V3Response>(V3Store next, V3Outcome<R> outcome) {}
@@ -231,11 +231,6 @@ public record V3Store(Keyspace keyspace, V3Leases leases, SpaceQuota spaceQuota)
 
     private static List<KeyValue> first(long limit, List<KeyValue> pairs) {
         return limit <= 0 || limit >= pairs.size() ? pairs : pairs.subList(0, (int) limit);
-    }
-
-    /** See {@link Keyspace#events}. */
-    public List<V3Event> events(long atRevision, KeyRange keys) {
-        return keyspace.events(atRevision, keys);
     }
 
     /**

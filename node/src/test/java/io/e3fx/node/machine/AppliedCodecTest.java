@@ -21,6 +21,7 @@ import io.e3fx.node.v2.ExpiringKey;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v3.V3Lease;
 import io.e3fx.node.v3.V3Leases;
 import io.e3fx.node.v3.V3Request;
@@ -59,8 +60,8 @@ class AppliedCodecTest {
 
         assertThat(restored.v2().store().expiringKeys())
                 .containsExactly(
-                        new ExpiringKey(NOW.plusSeconds(5), KeyPath.of("/d/b")),
-                        new ExpiringKey(NOW.plusSeconds(9), KeyPath.of("/d")));
+                        new ExpiringKey(NOW.plusSeconds(5), KeyPaths.of("/d/b")),
+                        new ExpiringKey(NOW.plusSeconds(9), KeyPaths.of("/d")));
     }
 
     @Test
@@ -224,7 +225,7 @@ class AppliedCodecTest {
 
     @Test
     void handlesDeepKeysWithoutStackOverflow() throws Exception {
-        KeyPath deep = KeyPath.of("/d".repeat(3000));
+        KeyPath deep = KeyPaths.of("/d".repeat(3000));
         Command<?> write = new Command.V2Write(new KeyCommand.Set(deep, value("1"), Expiry.after(5, NOW)), NOW);
         FutureTask<State> work = new FutureTask<>(() ->
                 restore(snapshot(State.initial(THREE).apply(write).next())).state());
@@ -237,15 +238,15 @@ class AppliedCodecTest {
 
     /** Returns a small state with one of everything that a snapshot can contain. */
     private static State everyPart() {
-        KeyPath directory = KeyPath.of("/d");
+        KeyPath directory = KeyPaths.of("/d");
         List<Command<?>> commands = List.of(
                 new Command.V2Write(new KeyCommand.Set(directory, new Content.Folder(), Expiry.after(9, NOW)), NOW),
-                new Command.V2Write(new KeyCommand.Set(KeyPath.of("/d/b"), value("1"), Expiry.after(5, NOW)), NOW),
+                new Command.V2Write(new KeyCommand.Set(KeyPaths.of("/d/b"), value("1"), Expiry.after(5, NOW)), NOW),
                 set("/d/_h/c", ""),
                 set("/x", "2"),
                 new Command.V2Write(
-                        new KeyCommand.Update(KeyPath.of("/d/b"), new Content.Same(), Expiry.after(5, NOW)), NOW),
-                new Command.V2Write(new KeyCommand.Delete(KeyPath.of("/x"), Deletion.FILE), NOW),
+                        new KeyCommand.Update(KeyPaths.of("/d/b"), new Content.Same(), Expiry.after(5, NOW)), NOW),
+                new Command.V2Write(new KeyCommand.Delete(KeyPaths.of("/x"), Deletion.FILE), NOW),
                 new Command.Publish(member(THREE, 0), "m", urls("h:1", "h:2"), DATA, 1 << 20, NOW),
                 new Command.ChangeAuth(AuthSamples.everyKindOfChange().getFirst(), NOW),
                 new Command.DecideClusterVersion("3.4.0", NOW));

@@ -19,7 +19,7 @@ import io.e3fx.node.v2.EventHistory;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyOutcome;
-import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v2.StoreError;
 import io.e3fx.node.v2.TextList;
 import io.e3fx.node.v2.V2AuthChange;
@@ -94,7 +94,7 @@ class KeyLimitTest {
         State full = full();
 
         State shorter = done(full, set("/a", "v"));
-        State deleted = done(full, new Command.V2Write(new KeyCommand.Delete(KeyPath.of("/a"), Deletion.FILE), NOW));
+        State deleted = done(full, new Command.V2Write(new KeyCommand.Delete(KeyPaths.of("/a"), Deletion.FILE), NOW));
         State same = done(full, set("/a", VALUE.replace('v', 'w')));
 
         assertThat(shorter.v2().store().bytes()).isLessThan(full.v2().store().bytes());
@@ -117,7 +117,7 @@ class KeyLimitTest {
     @Test
     void fullKeyspaceStillExpiresKeys() {
         Expiry soon = Expiry.after(1, NOW);
-        Command<?> expiring = new Command.V2Write(new KeyCommand.Set(KeyPath.of("/a"), value(VALUE), soon), NOW);
+        Command<?> expiring = new Command.V2Write(new KeyCommand.Set(KeyPaths.of("/a"), value(VALUE), soon), NOW);
         State full = done(with(1 << 20, State.initial(THREE)), expiring);
         full = with(full.v2().store().bytes(), full);
         rejection(full, set("/b", ""));
@@ -143,7 +143,7 @@ class KeyLimitTest {
     @Test
     void fullKeyspaceRejectsAddingTtlToKey() {
         Command<?> expiring =
-                new Command.V2Write(new KeyCommand.Set(KeyPath.of("/a"), value(VALUE), Expiry.after(5, NOW)), NOW);
+                new Command.V2Write(new KeyCommand.Set(KeyPaths.of("/a"), value(VALUE), Expiry.after(5, NOW)), NOW);
 
         assertThat(rejection(full(), expiring).code()).isEqualTo(V2ErrorCode.RAFT_INTERNAL);
     }

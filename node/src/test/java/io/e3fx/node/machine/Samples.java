@@ -10,6 +10,7 @@ import io.e3fx.node.v2.Deletion;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v2.V2Condition;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -54,7 +55,7 @@ final class Samples {
     }
 
     static Command.V2Write set(String key, String value) {
-        return new Command.V2Write(new KeyCommand.Set(KeyPath.of(key), value(value), Expiry.NEVER), NOW);
+        return new Command.V2Write(new KeyCommand.Set(KeyPaths.of(key), value(value), Expiry.NEVER), NOW);
     }
 
     static Content.Value value(String text) {
@@ -63,7 +64,7 @@ final class Samples {
 
     /** At least one command of each kind, with each kind of content, condition and expiry. */
     static List<Command<?>> everyKindOfCommand() {
-        KeyPath key = KeyPath.of("/a/b");
+        KeyPath key = KeyPaths.of("/a/b");
         Expiry expiry = Expiry.after(60, NOW);
         V2Condition both = new V2Condition(Optional.of(Bytes.of("old")), 7);
         V2Condition index = new V2Condition(Optional.empty(), -1);

@@ -11,7 +11,7 @@ import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.v2.Deletion;
 import io.e3fx.node.v2.KeyChange;
 import io.e3fx.node.v2.KeyCommand;
-import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class StateBatchTest {
 
     @Test
     void commandsAreAppliedInOrderAndEachHasAnOutcome() {
-        Command<?> missing = new Command.V2Write(new KeyCommand.Delete(KeyPath.of("/x"), Deletion.FILE), NOW);
+        Command<?> missing = new Command.V2Write(new KeyCommand.Delete(KeyPaths.of("/x"), Deletion.FILE), NOW);
         List<Command<?>> commands = List.of(set("/a", "1"), missing, new Command.Expire(NOW), set("/a", "2"));
 
         State.BatchTransition transition = state.apply(new Batch(origin(1), 1, commands));
@@ -110,7 +110,7 @@ class StateBatchTest {
 
     @Test
     void recordsBatchAsAppliedEvenIfAllCommandsAreRejected() {
-        Command<?> missing = new Command.V2Write(new KeyCommand.Delete(KeyPath.of("/x"), Deletion.FILE), NOW);
+        Command<?> missing = new Command.V2Write(new KeyCommand.Delete(KeyPaths.of("/x"), Deletion.FILE), NOW);
         state = state.apply(new Batch(origin(1), 3, List.of(missing))).next();
 
         assertThat(state.marks()).containsEntry(ORIGIN, new State.Mark(1, 3));

@@ -21,7 +21,7 @@ import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyChange;
 import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyOutcome;
-import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v2.NodeImage;
 import io.e3fx.node.v2.StoreError;
 import io.e3fx.node.v2.TextList;
@@ -184,7 +184,7 @@ class StateTest {
         State state = State.initial(ONE);
 
         State.Transition<?> transition = state.apply(
-                new Command.V2Write(new KeyCommand.Update(KeyPath.of("/a/b"), value("1"), Expiry.NEVER), NOW));
+                new Command.V2Write(new KeyCommand.Update(KeyPaths.of("/a/b"), value("1"), Expiry.NEVER), NOW));
 
         StoreError error = new StoreError(V2ErrorCode.KEY_NOT_FOUND, Bytes.of("/a"), 1);
         assertThat(transition.outcome()).isEqualTo(new KeyOutcome.Rejected(error));
@@ -197,7 +197,7 @@ class StateTest {
         State state = State.initial(ONE);
         for (String key : List.of("/b", "/a")) {
             Command<?> set =
-                    new Command.V2Write(new KeyCommand.Set(KeyPath.of(key), value("1"), Expiry.after(1, NOW)), NOW);
+                    new Command.V2Write(new KeyCommand.Set(KeyPaths.of(key), value("1"), Expiry.after(1, NOW)), NOW);
             state = state.apply(set).next();
         }
 
@@ -255,6 +255,6 @@ class StateTest {
     }
 
     private static NodeImage file(String key, String value, long index) {
-        return new NodeImage(KeyPath.of(key), false, Optional.of(Bytes.of(value)), Expiry.NEVER, 0, index, index);
+        return new NodeImage(KeyPaths.of(key), false, Optional.of(Bytes.of(value)), Expiry.NEVER, 0, index, index);
     }
 }

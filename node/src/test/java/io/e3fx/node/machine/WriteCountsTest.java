@@ -19,6 +19,7 @@ import io.e3fx.node.v2.Deletion;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v2.TextList;
 import io.e3fx.node.v2.V2AuthChange;
 import io.e3fx.node.v2.V2Condition;
@@ -36,10 +37,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The expected counts are those that etcd 3.4.23 reported after the same requests. */
 class WriteCountsTest {
     private static final KeyPath ROOT = KeyPath.ROOT;
-    private static final KeyPath FILE = KeyPath.of("/file");
-    private static final KeyPath BELOW_FILE = KeyPath.of("/file/x");
-    private static final KeyPath DIRECTORY = KeyPath.of("/dir");
-    private static final KeyPath NOTHING = KeyPath.of("/nothing");
+    private static final KeyPath FILE = KeyPaths.of("/file");
+    private static final KeyPath BELOW_FILE = KeyPaths.of("/file/x");
+    private static final KeyPath DIRECTORY = KeyPaths.of("/dir");
+    private static final KeyPath NOTHING = KeyPaths.of("/nothing");
 
     /** The initial state of most tests: the v2 keys {@code /file} and {@code /dir/child}, both with the value 1. */
     private final State start = State.initial(ONE)
@@ -147,7 +148,7 @@ class WriteCountsTest {
                 new Command.V2Write(new KeyCommand.Set(NOTHING, value("1"), soon), NOW),
                 new Command.V2Write(new KeyCommand.Update(DIRECTORY, value(""), soon), NOW),
                 new Command.V2Write(
-                        new KeyCommand.Set(KeyPath.of("/dir/other"), value("1"), Expiry.after(2, NOW)), NOW))) {
+                        new KeyCommand.Set(KeyPaths.of("/dir/other"), value("1"), Expiry.after(2, NOW)), NOW))) {
             state = state.apply(command).next();
         }
         WriteCounts after = state.apply(new Command.Expire(later)).next().v2().counts();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.node.cluster.MemberId;
-import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v2.Lookup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -144,6 +144,6 @@ class ForceNewClusterTest {
     }
 
     private static Lookup lookup(RaftCluster cluster, MemberId id, String key) {
-        return cluster.member(id).applied().state().v2().store().get(KeyPath.of(key));
+        return cluster.member(id).applied().state().v2().store().get(KeyPaths.of(key));
     }
 }

@@ -21,7 +21,7 @@ import io.e3fx.node.v2.Content;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyOutcome;
-import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -442,13 +442,13 @@ class GroupCommitTest {
 
     private static Command<KeyOutcome> set(String name) {
         return new Command.V2Write(
-                new KeyCommand.Set(KeyPath.of("/" + name), new Content.Value(Bytes.of("")), Expiry.NEVER), NOW);
+                new KeyCommand.Set(KeyPaths.of("/" + name), new Content.Value(Bytes.of("")), Expiry.NEVER), NOW);
     }
 
     /** Returns a command whose key and value total {@code bytes}. */
     private static Command<KeyOutcome> sized(int bytes) {
         return new Command.V2Write(
-                new KeyCommand.Set(KeyPath.of("/k"), new Content.Value(Bytes.of("v".repeat(bytes - 2))), Expiry.NEVER),
+                new KeyCommand.Set(KeyPaths.of("/k"), new Content.Value(Bytes.of("v".repeat(bytes - 2))), Expiry.NEVER),
                 NOW);
     }
 

@@ -11,6 +11,7 @@ import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.DataFormat;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.KeyRange;
@@ -135,7 +136,7 @@ class InitialSnapshotTest {
     }
 
     private static void assertKeys(RaftCluster cluster, State before) {
-        KeyPath v2 = KeyPath.of("/a");
+        KeyPath v2 = KeyPaths.of("/a");
         KeyRange v3 = KeyRange.of(ByteString.of("k"));
         for (MemberId id : cluster.alive()) {
             State now = cluster.member(id).applied().state();
@@ -143,7 +144,8 @@ class InitialSnapshotTest {
             assertThat(now.v3().revision()).isEqualTo(before.v3().revision());
             assertThat(now.v3().keyspace().range(v3))
                     .isEqualTo(before.v3().keyspace().range(v3));
-            assertThat(now.v3().events(2, v3)).isEqualTo(before.v3().events(2, v3));
+            assertThat(now.v3().keyspace().events(2, change -> v3.contains(change.key())))
+                    .isEqualTo(before.v3().keyspace().events(2, change -> v3.contains(change.key())));
             assertThat(now.v3().leases().byId()).isEqualTo(before.v3().leases().byId());
         }
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.files.Folders;
 import io.e3fx.node.cluster.MemberId;
-import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v2.Lookup;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -185,7 +185,7 @@ class LostLogTest {
         cluster.forced.add(id);
         cluster.start(id);
 
-        assertThat(cluster.set(id, "/after", "1").applied().state().v2().store().get(KeyPath.of("/first")))
+        assertThat(cluster.set(id, "/after", "1").applied().state().v2().store().get(KeyPaths.of("/first")))
                 .isNotInstanceOf(Lookup.Found.class);
     }
 
@@ -202,7 +202,7 @@ class LostLogTest {
     private void assertStartsWith(String key) throws Exception {
         cluster.start(id);
         Lookup lookup =
-                cluster.set(id, "/after", "1").applied().state().v2().store().get(KeyPath.of(key));
+                cluster.set(id, "/after", "1").applied().state().v2().store().get(KeyPaths.of(key));
         assertThat(lookup).isInstanceOf(Lookup.Found.class);
     }
 

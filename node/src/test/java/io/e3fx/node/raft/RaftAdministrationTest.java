@@ -16,7 +16,7 @@ import io.e3fx.node.v2.Content;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyOutcome;
-import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v2.Lookup;
 import io.e3fx.node.v2.TreeNode.Directory;
 import java.nio.file.Files;
@@ -128,7 +128,7 @@ class RaftAdministrationTest {
             cluster.stop(id);
             cluster.start(id);
             cluster.set(id, "/b", "2");
-            assertThat(cluster.member(id).applied().state().v2().store().get(KeyPath.of("/a")))
+            assertThat(cluster.member(id).applied().state().v2().store().get(KeyPaths.of("/a")))
                     .isInstanceOf(Lookup.Found.class);
         }
     }
@@ -239,13 +239,13 @@ class RaftAdministrationTest {
 
     private static Command<KeyOutcome> inOrder() {
         return new Command.V2Write(
-                new KeyCommand.CreateInOrder(KeyPath.of("/queue"), new Content.Value(Bytes.of("x")), Expiry.NEVER),
+                new KeyCommand.CreateInOrder(KeyPaths.of("/queue"), new Content.Value(Bytes.of("x")), Expiry.NEVER),
                 RaftCluster.NOW);
     }
 
     private static long childrenOf(RaftCluster cluster) {
         Applied applied = cluster.member(cluster.ids().getFirst()).applied();
-        return applied.state().v2().store().get(KeyPath.of("/queue")) instanceof Lookup.Found(Directory queue)
+        return applied.state().v2().store().get(KeyPaths.of("/queue")) instanceof Lookup.Found(Directory queue)
                 ? queue.children().size()
                 : 0;
     }

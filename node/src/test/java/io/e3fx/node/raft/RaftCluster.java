@@ -32,7 +32,7 @@ import io.e3fx.node.v2.Content;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyOutcome;
-import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -421,7 +421,7 @@ public final class RaftCluster implements AutoCloseable {
 
     public Committed<KeyOutcome> set(MemberId through, String key, String value) throws Exception {
         Command<KeyOutcome> command = new Command.V2Write(
-                new KeyCommand.Set(KeyPath.of(key), new Content.Value(Bytes.of(value)), Expiry.NEVER), NOW);
+                new KeyCommand.Set(KeyPaths.of(key), new Content.Value(Bytes.of(value)), Expiry.NEVER), NOW);
         Committed<KeyOutcome> committed = member(through).propose(command).get(TIMEOUT.toSeconds(), SECONDS);
         if (!(committed.outcome() instanceof KeyOutcome.Done)) {
             throw new AssertionError("not done: " + committed.outcome());

@@ -8,7 +8,7 @@ import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.Consensus.Committed;
 import io.e3fx.node.machine.NotCommittedException;
 import io.e3fx.node.v2.KeyOutcome;
-import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v2.Lookup;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -78,7 +78,7 @@ class RaftConsensusTest {
             cluster.startAll();
             for (MemberId id : cluster.ids()) {
                 Committed<KeyOutcome> committed = cluster.set(id, "/from/" + id, "x");
-                assertThat(committed.applied().state().v2().store().get(KeyPath.of("/from/" + id)))
+                assertThat(committed.applied().state().v2().store().get(KeyPaths.of("/from/" + id)))
                         .isInstanceOf(Lookup.Found.class);
                 assertThat(hasKey(cluster, id, "/from/" + id)).isTrue();
             }
@@ -337,6 +337,6 @@ class RaftConsensusTest {
     }
 
     private static boolean hasKey(RaftCluster cluster, MemberId at, String key) {
-        return cluster.member(at).applied().state().v2().store().get(KeyPath.of(key)) instanceof Lookup.Found;
+        return cluster.member(at).applied().state().v2().store().get(KeyPaths.of(key)) instanceof Lookup.Found;
     }
 }

@@ -18,7 +18,7 @@ import io.e3fx.node.v2.Content;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyOutcome;
-import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v2.Lookup;
 import io.e3fx.node.v2.TreeNode;
 import java.io.IOException;
@@ -126,7 +126,7 @@ class RaftFaultTest {
             Applied applied = cluster.set(leader, "/after", "x").applied();
             List<String> broken = new ArrayList<>();
             for (int i = 0; i < all.size(); i++) {
-                boolean isPresent = applied.state().v2().store().get(KeyPath.of("/k" + i)) instanceof Lookup.Found;
+                boolean isPresent = applied.state().v2().store().get(KeyPaths.of("/k" + i)) instanceof Lookup.Found;
                 CompletableFuture<Committed<KeyOutcome>> one = all.get(i);
                 if (isPresent
                         && one.isCompletedExceptionally()
@@ -275,7 +275,7 @@ class RaftFaultTest {
     }
 
     private static int childrenOf(RaftCluster cluster, MemberId id) {
-        Lookup queue = cluster.member(id).applied().state().v2().store().get(KeyPath.of("/queue"));
+        Lookup queue = cluster.member(id).applied().state().v2().store().get(KeyPaths.of("/queue"));
         return queue instanceof Lookup.Found(TreeNode.Directory directory)
                 ? directory.children().size()
                 : 0;
@@ -291,12 +291,13 @@ class RaftFaultTest {
 
     private static Command<KeyOutcome> set(String key, String value) {
         return new Command.V2Write(
-                new KeyCommand.Set(KeyPath.of(key), new Content.Value(Bytes.of(value)), Expiry.NEVER), RaftCluster.NOW);
+                new KeyCommand.Set(KeyPaths.of(key), new Content.Value(Bytes.of(value)), Expiry.NEVER),
+                RaftCluster.NOW);
     }
 
     private static Command<KeyOutcome> inOrder(String directory) {
         return new Command.V2Write(
-                new KeyCommand.CreateInOrder(KeyPath.of(directory), new Content.Value(Bytes.of("x")), Expiry.NEVER),
+                new KeyCommand.CreateInOrder(KeyPaths.of(directory), new Content.Value(Bytes.of("x")), Expiry.NEVER),
                 RaftCluster.NOW);
     }
 

@@ -40,8 +40,8 @@ class DeepKeyTest {
         store = next(store.set(deep, value("1"), in(5), NOW));
         store = next(store.set(deep, value("2"), in(6), NOW));
         store = next(store.compareAndSwap(deep, hasValue, same(), in(7), NOW));
-        store = next(store.update(deep.parent(), value(""), in(20), NOW));
-        store = next(store.createInOrder(deep.parent(), value("3"), NEVER, NOW));
+        store = next(store.update(KeyPaths.parent(deep), value(""), in(20), NOW));
+        store = next(store.createInOrder(KeyPaths.parent(deep), value("3"), NEVER, NOW));
         store = V2Store.restored(store.root(), store.history());
         store = store.expire(NOW.plusSeconds(7)).next();
         store = next(store.create(deep, value("4"), in(30), NOW));

@@ -74,15 +74,15 @@ class ExpiryTest {
     void ordersByTimeThenKey() {
         Instant later = NOW.plusNanos(1);
         List<ExpiringKey> ordered = List.of(
-                new ExpiringKey(NOW, KeyPath.of("/a")),
-                new ExpiringKey(NOW, KeyPath.of("/a/b")),
-                new ExpiringKey(NOW, KeyPath.of("/a/c/a")),
-                new ExpiringKey(NOW, KeyPath.of("/a-")),
-                new ExpiringKey(NOW, KeyPath.of("/ab")),
-                new ExpiringKey(NOW, KeyPath.of("/\u00e9")),
-                new ExpiringKey(later, KeyPath.of("/a")));
+                new ExpiringKey(NOW, KeyPaths.of("/a")),
+                new ExpiringKey(NOW, KeyPaths.of("/a/b")),
+                new ExpiringKey(NOW, KeyPaths.of("/a/c/a")),
+                new ExpiringKey(NOW, KeyPaths.of("/a-")),
+                new ExpiringKey(NOW, KeyPaths.of("/ab")),
+                new ExpiringKey(NOW, KeyPaths.of("/\u00e9")),
+                new ExpiringKey(later, KeyPaths.of("/a")));
 
         assertThat(new TreeSet<>(ordered.reversed())).containsExactlyElementsOf(ordered);
-        assertThat(ordered.getFirst()).isEqualByComparingTo(new ExpiringKey(NOW, KeyPath.of("/a")));
+        assertThat(ordered.getFirst()).isEqualByComparingTo(new ExpiringKey(NOW, KeyPaths.of("/a")));
     }
 }

@@ -16,16 +16,16 @@ class KeyPathTest {
     @ParameterizedTest
     @ValueSource(strings = {"/a/b", "a/b", "/a/b/", "//a///b//"})
     void ignoresRedundantSlashes(String text) {
-        assertThat(KeyPath.of(text).names()).containsExactly(Bytes.of("a"), Bytes.of("b"));
-        assertThat(KeyPath.of(text)).hasToString("/a/b");
+        assertThat(KeyPaths.of(text).names()).containsExactly(Bytes.of("a"), Bytes.of("b"));
+        assertThat(KeyPaths.of(text)).hasToString("/a/b");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "/", "///"})
     void emptyPathIsRoot(String text) {
-        assertThat(KeyPath.of(text)).isEqualTo(KeyPath.ROOT);
-        assertThat(KeyPath.of(text).isRoot()).isTrue();
-        assertThat(KeyPath.of(text)).hasToString("/");
+        assertThat(KeyPaths.of(text)).isEqualTo(KeyPath.ROOT);
+        assertThat(KeyPaths.of(text).isRoot()).isTrue();
+        assertThat(KeyPaths.of(text)).hasToString("/");
     }
 
     @Test
@@ -68,8 +68,8 @@ class KeyPathTest {
         KeyPath path = key("/a/b");
 
         assertThat(path.child(Bytes.of("c"))).isEqualTo(key("/a/b/c"));
-        assertThat(path.parent()).isEqualTo(key("/a"));
-        assertThat(path.parent().parent()).isEqualTo(KeyPath.ROOT);
+        assertThat(KeyPaths.parent(path)).isEqualTo(key("/a"));
+        assertThat(KeyPaths.parent(KeyPaths.parent(path))).isEqualTo(KeyPath.ROOT);
         assertThat(path.name()).isEqualTo(Bytes.of("b"));
     }
 

@@ -221,7 +221,7 @@ final class NaiveKeyspace {
             case Content.Same() -> Optional.of(before.flatMap(NodeImage::value).orElse(Bytes.EMPTY));
         };
         index++;
-        for (KeyPath up = path.parent(); !up.isRoot(); up = up.parent()) {
+        for (KeyPath up = KeyPaths.parent(path); !up.isRoot(); up = KeyPaths.parent(up)) {
             entries.putIfAbsent(up, new Entry(Optional.empty(), index, Expiry.NEVER));
         }
         Entry entry = new Entry(value, index, expiry);

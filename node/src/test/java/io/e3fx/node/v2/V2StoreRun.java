@@ -124,7 +124,7 @@ final class V2StoreRun {
     }
 
     static KeyPath key(String text) {
-        return KeyPath.of(text);
+        return KeyPaths.of(text);
     }
 
     static Content.Value value(String text) {

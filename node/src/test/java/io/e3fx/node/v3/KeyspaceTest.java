@@ -48,16 +48,17 @@ class KeyspaceTest {
 
     @Test
     void returnsRevisionEventsInOrderWithPreviousValues() {
-        assertThat(KEYS.events(2, KeyRange.ALL)).containsExactly(event(A2));
-        assertThat(KEYS.events(4, KeyRange.ALL)).containsExactly(event(A4, A2));
-        assertThat(KEYS.events(5, KeyRange.ALL)).containsExactly(event(A5, A4), event(C5));
-        assertThat(KEYS.events(6, KeyRange.ALL)).containsExactly(event(A6));
-        assertThat(KEYS.events(7, KeyRange.ALL)).isEmpty();
+        assertThat(KEYS.events(2, _ -> true)).containsExactly(event(A2));
+        assertThat(KEYS.events(4, _ -> true)).containsExactly(event(A4, A2));
+        assertThat(KEYS.events(5, _ -> true)).containsExactly(event(A5, A4), event(C5));
+        assertThat(KEYS.events(6, _ -> true)).containsExactly(event(A6));
+        assertThat(KEYS.events(7, _ -> true)).isEmpty();
     }
 
     @Test
     void filtersEventsByRange() {
-        assertThat(KEYS.events(5, KeyRange.of(ByteString.of("c")))).containsExactly(event(C5));
+        assertThat(KEYS.events(5, change -> KeyRange.of(ByteString.of("c")).contains(change.key())))
+                .containsExactly(event(C5));
     }
 
     @Test
@@ -67,8 +68,8 @@ class KeyspaceTest {
         assertThat(List.of(compacted, compacted.swept(1000))).allSatisfy(keys -> {
             assertThat(keys.range(KeyRange.ALL, 5)).containsExactly(B3, C5);
             assertThat(keys.range(KeyRange.ALL)).containsExactly(A6, B3, C5);
-            assertThat(keys.events(5, KeyRange.ALL)).containsExactly(event(A5), event(C5));
-            assertThatThrownBy(() -> keys.events(4, KeyRange.ALL)).isInstanceOf(IllegalArgumentException.class);
+            assertThat(keys.events(5, _ -> true)).containsExactly(event(A5), event(C5));
+            assertThatThrownBy(() -> keys.events(4, _ -> true)).isInstanceOf(IllegalArgumentException.class);
         });
     }
 

@@ -64,8 +64,10 @@ class V3StoreCompactionTest {
     void eventOmitsPrevKvIfPreviousVersionIsCompacted() {
         run.done(new V3Request.Compact(3));
 
-        assertThat(run.store().events(3, KeyRange.ALL).getFirst().prevKv()).isEmpty();
-        assertThat(run.store().events(4, KeyRange.ALL).getFirst().prevKv()).contains(kv("a", "2", 2, 3, 2));
+        assertThat(run.store().keyspace().events(3, _ -> true).getFirst().prevKv())
+                .isEmpty();
+        assertThat(run.store().keyspace().events(4, _ -> true).getFirst().prevKv())
+                .contains(kv("a", "2", 2, 3, 2));
     }
 
     /** Reproduces the recorded etcd case compact-txn-write-range. */

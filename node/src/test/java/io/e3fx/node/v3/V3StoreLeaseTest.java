@@ -61,7 +61,7 @@ class V3StoreLeaseTest {
 
         assertThat(run.done(new LeaseRevoke(1))).isEqualTo(new V3Response.Done(5));
         assertThat(run.kvs(KeyRange.ALL)).containsExactly(kv("b", "2", 4, 4, 1));
-        assertThat(run.store().events(5, KeyRange.ALL))
+        assertThat(run.store().keyspace().events(5, _ -> true))
                 .extracting(event -> event.kv().key())
                 .containsExactly(bytes("a"), bytes("c"));
         assertThat(run.store().leases().byId().keySet()).containsExactly(2L);
@@ -119,7 +119,7 @@ class V3StoreLeaseTest {
 
         assertThat(run.done(new LeaseExpire(List.of(time(1), time(2))))).isEqualTo(new V3Response.Done(6));
         assertThat(run.kvs(KeyRange.ALL)).isEmpty();
-        assertThat(run.store().events(5, KeyRange.ALL)).hasSize(2);
+        assertThat(run.store().keyspace().events(5, _ -> true)).hasSize(2);
         assertThat(run.store().leases().byId()).isEmpty();
     }
 

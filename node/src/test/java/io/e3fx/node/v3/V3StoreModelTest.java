@@ -42,7 +42,7 @@ class V3StoreModelTest {
                 assertThat(store.keyspace().range(KeyRange.ALL, past))
                         .as("%s, revision %d", what, past)
                         .isEqualTo(naive.pairsAt(past));
-                assertThat(store.events(past, KeyRange.ALL))
+                assertThat(store.keyspace().events(past, _ -> true))
                         .as("%s, revision %d", what, past)
                         .isEqualTo(naive.events(past));
                 KeyRange keys = requests.keys();
@@ -56,7 +56,9 @@ class V3StoreModelTest {
 
     private static long nextChange(V3Store store, long atRevision, KeyRange keys) {
         return LongStream.rangeClosed(atRevision, store.revision())
-                .filter(revision -> !store.events(revision, keys).isEmpty())
+                .filter(revision -> !store.keyspace()
+                        .events(revision, change -> keys.contains(change.key()))
+                        .isEmpty())
                 .findFirst()
                 .orElse(store.revision() + 1);
     }

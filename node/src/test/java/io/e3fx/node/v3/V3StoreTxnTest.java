@@ -45,7 +45,7 @@ class V3StoreTxnTest {
         run.done(txn(put("c", "1"), delete(key("a")), put("b", "1")));
 
         assertThat(run.kvs(KeyRange.ALL)).containsExactly(kv("b", "1", 3, 3, 1), kv("c", "1", 3, 3, 1));
-        assertThat(run.store().events(3, KeyRange.ALL))
+        assertThat(run.store().keyspace().events(3, _ -> true))
                 .containsExactly(
                         new V3Event(kv("c", "1", 3, 3, 1), Optional.empty()),
                         new V3Event(kv("a", "", 0, 3, 0), Optional.of(kv("a", "1", 2, 2, 1))),

@@ -71,7 +71,7 @@ class V3StoreWriteTest {
         List<KeyValue> pairs = List.of(kv("a", "2", 3, 3, 1), kv("b", "1", 2, 2, 1));
         assertThat(deleted).isEqualTo(new V3Response.DeleteRange(5, 2, pairs));
         assertThat(run.kvs(KeyRange.ALL)).containsExactly(kv("c", "3", 4, 4, 1));
-        assertThat(run.store().events(5, KeyRange.ALL))
+        assertThat(run.store().keyspace().events(5, _ -> true))
                 .containsExactly(
                         new V3Event(kv("a", "", 0, 5, 0), Optional.of(pairs.getFirst())),
                         new V3Event(kv("b", "", 0, 5, 0), Optional.of(pairs.getLast())));

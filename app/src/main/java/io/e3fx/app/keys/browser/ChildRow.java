@@ -79,10 +79,6 @@ final class ChildRow extends ColumnsLine {
         return shown;
     }
 
-    boolean isSelected() {
-        return isSelected;
-    }
-
     @Override
     public @Nullable Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
         return switch (attribute) {

@@ -25,10 +25,6 @@ public record Draft(KeyRow base, Bytes text, Optional<UnfinishedMerge> merge, Or
         this(base, text, merge, Origin.NONE);
     }
 
-    public Draft(KeyRow base, Bytes text) {
-        this(base, text, Optional.empty());
-    }
-
     Draft withoutMerge() {
         return new Draft(base, text, Optional.empty(), origin);
     }

@@ -93,13 +93,6 @@ public final class EditorViewModel {
     }
 
     /**
-     * Creates an editor with no selection. This editor reads directories from the server instead of from a loaded tree.
-     */
-    EditorViewModel(KeyAccess access, Background background, InstantSource clock) {
-        this(access, background, clock, _ -> Optional.empty());
-    }
-
-    /**
      * Creates an editor with no selection.
      *
      * @param knownDirectory looks up an already loaded directory, without a request

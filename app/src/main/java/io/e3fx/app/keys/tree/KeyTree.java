@@ -150,11 +150,6 @@ public final class KeyTree {
                 .orElse(List.of());
     }
 
-    /** Adds a directory's listing and replays any newer events onto it. */
-    public KeyTree loaded(TreePath key, Children listing, long etcdIndex) {
-        return loaded(key, new Directory(etcdIndex, listing, true), List.of());
-    }
-
     /**
      * Adds a directory's listing and replays newer events onto it.
      *
@@ -217,12 +212,7 @@ public final class KeyTree {
         return new KeyTree(directories, TreePVector.empty(), hiddenPrefix);
     }
 
-    /** Applies the event to the loaded directories, except those whose listing already includes the change. */
-    Step apply(Event event) {
-        return apply(List.of(event));
-    }
-
-    /** Applies the events in order. */
+    /** Applies the events in order to the loaded directories, except those whose listing already includes the change. */
     Step apply(List<Event> events) {
         Draft draft = new Draft(directories);
         PVector<Change> remembered = recent;

@@ -16,10 +16,6 @@ import java.util.stream.Collectors;
  */
 public record MergeProgress(String text, List<ConflictRange> ranges, boolean isByField) {
 
-    public MergeProgress(String text, List<ConflictRange> ranges) {
-        this(text, ranges, false);
-    }
-
     /**
      * The range of a conflict and its resolution.
      *

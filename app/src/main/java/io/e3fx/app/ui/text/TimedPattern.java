@@ -93,9 +93,7 @@ public final class TimedPattern {
         }
     }
 
-    private static final class TooLongException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
+    private static final class TooLongException extends RuntimeException {}
 
     /**
      * Wraps the searched text so that a match can be aborted. As the matcher reads characters, this class throws once

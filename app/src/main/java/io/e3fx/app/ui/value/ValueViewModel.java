@@ -157,11 +157,6 @@ final class ValueViewModel implements AutoCloseable {
         }
     }
 
-    /** Shows a value whose revision is not known. */
-    void show(TreePath newKey, Bytes newValue) {
-        show(newKey, newValue, 0);
-    }
-
     /** Shows a key's value. The display mode is retained if the key and the kind of value are unchanged. */
     void show(TreePath newKey, Bytes newValue, long newModRevision) {
         boolean isSameRevision = newModRevision == modRevision;

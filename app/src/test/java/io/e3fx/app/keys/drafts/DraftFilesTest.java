@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DraftFilesTest {
 
-    private static final Draft DRAFT = new Draft(key("/a/b", "old", 5), Bytes.of("new \u00e9\r\n\uD800\u0000"));
+    private static final Draft DRAFT =
+            new Draft(key("/a/b", "old", 5), Bytes.of("new \u00e9\r\n\uD800\u0000"), Optional.empty());
 
     @TempDir
     Path folder;
@@ -100,7 +101,7 @@ class DraftFilesTest {
                         5,
                         Long.MIN_VALUE + 1,
                         0));
-        Draft draft = new Draft(leased, Bytes.of("new"));
+        Draft draft = new Draft(leased, Bytes.of("new"), Optional.empty());
         files().save(draft);
         assertThat(files().load().drafts()).containsExactly(draft);
     }
@@ -138,7 +139,8 @@ class DraftFilesTest {
 
     @Test
     void removesDraftOfKeyWithTtl() throws IOException {
-        Draft draft = new Draft(expiring("/a/b", "old", 5, Instant.parse("2030-01-01T00:00:00Z")), Bytes.of("x"));
+        Draft draft = new Draft(
+                expiring("/a/b", "old", 5, Instant.parse("2030-01-01T00:00:00Z")), Bytes.of("x"), Optional.empty());
         files().save(draft);
         files().remove(draft);
         assertThat(files().load().drafts()).isEmpty();
@@ -146,7 +148,7 @@ class DraftFilesTest {
 
     @Test
     void doesNotRemoveDraftOfAnotherAppInstance() throws IOException {
-        Draft other = new Draft(key("/a/b", "old", 5), Bytes.of("typed elsewhere"));
+        Draft other = new Draft(key("/a/b", "old", 5), Bytes.of("typed elsewhere"), Optional.empty());
         files().save(other);
         files().remove(DRAFT);
         assertThat(files().load().drafts()).isEqualTo(List.of(other));
@@ -162,7 +164,7 @@ class DraftFilesTest {
 
     @Test
     void quarantinesTruncatedFileAndLoadsOthers() throws IOException {
-        Draft other = new Draft(key("/other", "x", 6), Bytes.of("y"));
+        Draft other = new Draft(key("/other", "x", 6), Bytes.of("y"), Optional.empty());
         files().save(DRAFT);
         Path cut = file();
         String whole = Files.readString(cut);

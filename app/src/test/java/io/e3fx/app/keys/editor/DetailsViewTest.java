@@ -37,7 +37,7 @@ class DetailsViewTest {
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
-    private final EditorViewModel model = new EditorViewModel(keys, background, kit.clock());
+    private final EditorViewModel model = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
 
     /** Shows the details pane at the width that it initially has in the smallest window. */
     @Start

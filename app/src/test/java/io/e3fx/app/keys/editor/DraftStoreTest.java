@@ -114,7 +114,7 @@ class DraftStoreTest {
 
     @Test
     void reportsDraftsBeyondTheLimit() {
-        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
         DraftLimits two = new DraftLimits(2, 1_000);
         new Drafts(home, background, two, Duration.ofSeconds(1)).join("one", "one", Ownership.LOCAL, editor, listener);
         type(editor, "/a", "1");
@@ -132,7 +132,7 @@ class DraftStoreTest {
     void flushReportsUnstoredDraftOfClosedTabOnce() throws IOException {
         Path obstacle = Files.createFile(home.resolve("local"));
         Drafts drafts = new Drafts(home, background);
-        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
         Subscription tab = drafts.join("local", "id", Ownership.LOCAL, editor, listener);
         type(editor, "/lost", "1");
         type(join(drafts), "/stored", "2");
@@ -149,7 +149,7 @@ class DraftStoreTest {
 
     @Test
     void limitsDraftCountAndBytes() {
-        Draft draft = new Draft(KeyNodes.key("/k", "", 1), Bytes.of("x".repeat(98)));
+        Draft draft = new Draft(KeyNodes.key("/k", "", 1), Bytes.of("x".repeat(98)), Optional.empty());
         assertThat(draft.bytes()).isEqualTo(200);
         DraftLimits limits = new DraftLimits(3, 401);
         assertThat(limits.hasCapacity(List.of(draft, draft))).isTrue();
@@ -161,7 +161,7 @@ class DraftStoreTest {
 
     @Test
     void rejectsEditingAtTheDraftLimit() {
-        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
         for (int number = 0; number < DraftLimits.DEFAULTS.maxDrafts(); number++) {
             type(editor, "/k" + number, "mine");
         }
@@ -181,7 +181,7 @@ class DraftStoreTest {
     @Test
     void retriesFailedDiskWriteAndWarnsOnce() throws Exception {
         Path blocked = Files.writeString(home.resolve("one"), "a file where the folder should be");
-        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
         new Drafts(home, background, DraftLimits.DEFAULTS, Duration.ofMillis(50))
                 .join("one", "one", Ownership.LOCAL, editor, listener);
         type(editor, "/a", "1");
@@ -219,9 +219,9 @@ class DraftStoreTest {
     @Test
     void draftsOfClosedTabMoveToAnotherTabEvenIfOpenedLater() {
         Drafts drafts = new Drafts(home, background);
-        EditorViewModel first = new EditorViewModel(keys, background, kit.clock());
+        EditorViewModel first = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
         Subscription page = drafts.join("one", "one", Ownership.LOCAL, first, listener);
-        EditorViewModel second = new EditorViewModel(keys, background, kit.clock());
+        EditorViewModel second = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
         Subscription other = drafts.join("one", "one", Ownership.LOCAL, second, listener);
         type(first, "/k", "mine");
         page.unsubscribe();
@@ -243,7 +243,7 @@ class DraftStoreTest {
         type(open("one"), "/k", "mine");
 
         for (String clusterId : List.of("one", "after-reset")) {
-            EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+            EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
             new Drafts(home, background).join("local", clusterId, Ownership.LOCAL, editor, listener);
             assertThat(editor.draftKeys()).containsExactly(TreePath.of("/k"));
         }
@@ -319,7 +319,7 @@ class DraftStoreTest {
 
     /** Simulates a restart of the app, with a remote cluster as its only connection. */
     private EditorViewModel openAt(String addresses) {
-        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
         Ownership only = new Ownership(Origin.at(addresses), List.of(), List.of(), List.of());
         new Drafts(home, background).join("one", "one", only, editor, listener);
         return editor;
@@ -330,7 +330,7 @@ class DraftStoreTest {
     }
 
     private EditorViewModel join(Drafts drafts) {
-        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
         drafts.join("one", "one", Ownership.LOCAL, editor, listener);
         return editor;
     }
@@ -355,7 +355,7 @@ class DraftStoreTest {
 
     /** Simulates a restart of the app. */
     private EditorViewModel open(String clusterId) {
-        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
         new Drafts(home, background).join(clusterId, clusterId, Ownership.LOCAL, editor, listener);
         return editor;
     }

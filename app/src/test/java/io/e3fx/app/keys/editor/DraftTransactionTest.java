@@ -30,7 +30,7 @@ class DraftTransactionTest {
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
-    private final EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+    private final EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
 
     @Test
     void writesNothingIfOneKeyHasChangedUnseen() {
@@ -58,7 +58,8 @@ class DraftTransactionTest {
     void checksTheValueUnderARestoredDraft() {
         draft("/a");
         long revision = keys.put("/b", "of this history").revision();
-        editor.restore(List.of(new Draft(KeyNodes.key("/b", "of another history", revision), Bytes.of("new"))));
+        editor.restore(List.of(
+                new Draft(KeyNodes.key("/b", "of another history", revision), Bytes.of("new"), Optional.empty())));
 
         assertNothingSaved(new Result.Blocked(TreePath.of("/b"), Obstacle.CHANGED));
     }
@@ -77,7 +78,7 @@ class DraftTransactionTest {
     void neverSplitsMoreDraftsThanATransactionHolds() {
         draft("/a");
         editor.restore(IntStream.range(0, 128)
-                .mapToObj(i -> new Draft((KeyRow) keys.put("/k" + i, "old").node(), Bytes.of("new")))
+                .mapToObj(i -> new Draft((KeyRow) keys.put("/k" + i, "old").node(), Bytes.of("new"), Optional.empty()))
                 .toList());
         assertNothingSaved(new Result.TooLarge());
 

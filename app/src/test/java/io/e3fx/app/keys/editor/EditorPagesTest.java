@@ -26,7 +26,7 @@ class EditorPagesTest {
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
-    private final EditorViewModel editor = new EditorViewModel(keys, background, kit.clock());
+    private final EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
     private final EditorPages pages = new EditorPages(editor, background);
 
     @Test
@@ -90,7 +90,7 @@ class EditorPagesTest {
         merge().resolve(Resolution.BOTH);
         merge().type("by hand\n" + text());
         String before = text();
-        EditorViewModel next = new EditorViewModel(keys, background, kit.clock());
+        EditorViewModel next = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
         try (EditorPages nextPages = new EditorPages(next, background)) {
             next.restore(List.of(storedDraft()));
             next.select(Optional.of(TreePath.of("/k")));

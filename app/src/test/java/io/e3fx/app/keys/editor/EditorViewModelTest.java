@@ -36,7 +36,10 @@ class EditorViewModelTest {
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final EditorViewModel editor = new EditorViewModel(
-            keys, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)), kit.clock());
+            keys,
+            new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+            kit.clock(),
+            _ -> Optional.empty());
 
     @ParameterizedTest
     @EnumSource
@@ -55,7 +58,7 @@ class EditorViewModelTest {
     void savesRestoredDraftOfKeyThatIsAlsoADirectory() {
         KeyRow base = (KeyRow) keys.put("/k", "old").node();
         keys.put("/k/below", "v");
-        editor.restore(List.of(new Draft(base, Bytes.of("new"))));
+        editor.restore(List.of(new Draft(base, Bytes.of("new"), Optional.empty())));
         editor.select(Optional.of(base.path()));
         editor.save();
         assertThat(editor.stateProperty().get()).isInstanceOf(EditState.Viewing.class);
@@ -108,7 +111,7 @@ class EditorViewModelTest {
 
     @Test
     void revertShowsServerValueEvenIfRestoredDraftHasHigherRevision() {
-        editor.restore(List.of(new Draft(KeyNodes.key("/k", "lost", 101), Bytes.of("mine"))));
+        editor.restore(List.of(new Draft(KeyNodes.key("/k", "lost", 101), Bytes.of("mine"), Optional.empty())));
         KeyNode now = keys.put("/k", "from the snapshot").node();
 
         editor.select(Optional.of(TreePath.of("/k")));
@@ -119,7 +122,7 @@ class EditorViewModelTest {
 
     private Draft draftOfAnotherHistory() {
         return new Draft(
-                (KeyRow) new KitKeys(kit, ApiVersion.V3).put("/k", "lost").node(), Bytes.of("mine"));
+                (KeyRow) new KitKeys(kit, ApiVersion.V3).put("/k", "lost").node(), Bytes.of("mine"), Optional.empty());
     }
 
     @ParameterizedTest
@@ -369,7 +372,10 @@ class EditorViewModelTest {
     void saveFinishesOrReportsAfterAnotherKeyIsOpened(boolean conflicts) {
         Queue<Runnable> work = new ArrayDeque<>();
         EditorViewModel slow = new EditorViewModel(
-                keys, new Background(work::add, new FxMailbox(kit.clock(), Runnable::run)), kit.clock());
+                keys,
+                new Background(work::add, new FxMailbox(kit.clock(), Runnable::run)),
+                kit.clock(),
+                _ -> Optional.empty());
         List<EditState.Note> reported = new ArrayList<>();
         slow.setListener(new EditorViewModel.Listener() {
             @Override

@@ -42,7 +42,7 @@ class EditorViewTest implements EditorActions {
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
-    private final EditorViewModel model = new EditorViewModel(keys, background, kit.clock());
+    private final EditorViewModel model = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
     private final FakeOwnChanges own = new FakeOwnChanges();
     private EditorView view;
 

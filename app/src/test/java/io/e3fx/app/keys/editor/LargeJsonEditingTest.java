@@ -43,7 +43,7 @@ class LargeJsonEditingTest {
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final Queue<Runnable> work = new ArrayDeque<>();
     private final Background background = new Background(work::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
-    private final EditorViewModel model = new EditorViewModel(keys, background, kit.clock());
+    private final EditorViewModel model = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
     private EditorView view;
 
     @Start

@@ -72,7 +72,8 @@ class ValueBenchmark {
     private final ExecutorService executor = Scheduler.SYSTEM.executor("test");
     private final Background background = new Background(executor, FxMailbox.onPulse());
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
-    private final EditorViewModel model = new EditorViewModel(keys, background, InstantSource.system());
+    private final EditorViewModel model =
+            new EditorViewModel(keys, background, InstantSource.system(), _ -> Optional.empty());
     private EditorView view;
 
     @Start

@@ -8,7 +8,9 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.keyspace.formats.ImportSource;
 import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
@@ -57,7 +59,9 @@ class PreviewPlansTest {
 
     private Differences ofFile(String name, String text, String directory, Scope scope) throws Exception {
         Path file = Files.writeString(home.resolve(name), text);
-        return planner().compareFile(file, naming(), directory, Plan.Kind.FROM_FILE, scope);
+        return planner()
+                .compareFile(
+                        ImportSource.of(file), ReadOptions.DEFAULT, naming(), directory, Plan.Kind.FROM_FILE, scope);
     }
 
     private static Map<String, Kind> kinds(Differences differences) {

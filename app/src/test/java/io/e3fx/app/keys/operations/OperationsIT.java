@@ -41,6 +41,7 @@ import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.PlanRows;
+import io.e3fx.keyspace.tree.ShownRevisions;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TtlRun;
@@ -371,7 +372,8 @@ abstract class OperationsIT {
 
     private void changeTtl(TtlRun.Change change, TtlRun.Notice notice) {
         List<TreePath> paths = List.of(TreePath.of("/a/k"), TreePath.of("/a/l"));
-        assertThat(new TtlRun(keys, paths, change, notice, LIMITS, clock).run(new Watcher(_ -> false)))
+        assertThat(new TtlRun(keys, paths, ShownRevisions.NONE, change, notice, LIMITS, clock)
+                        .run(new Watcher(_ -> false)))
                 .isEqualTo(new TaskReport(
                         2, 2, KeyTally.of(KeyTally.Effect.UPDATE, 2), List.of(), TaskReport.End.COMPLETE));
     }

@@ -22,13 +22,19 @@ import org.junit.jupiter.api.Test;
 class KeyTreeTest {
 
     private final KeyTree loaded = KeyTree.empty(Optional.of(V2Names.HIDDEN_PREFIX))
-            .loaded(TreePath.ROOT, of(key("/a", "1", 3), directory("/d", 4)), 10)
-            .loaded(TreePath.of("/d"), of(key("/d/x", "2", 5), directory("/d/e", 6)), 10)
-            .loaded(TreePath.of("/d/e"), of(key("/d/e/y", "3", 7)), 10);
+            .loaded(
+                    TreePath.ROOT,
+                    new KeyTree.Directory(10, of(key("/a", "1", 3), directory("/d", 4)), true),
+                    List.of())
+            .loaded(
+                    TreePath.of("/d"),
+                    new KeyTree.Directory(10, of(key("/d/x", "2", 5), directory("/d/e", 6)), true),
+                    List.of())
+            .loaded(TreePath.of("/d/e"), new KeyTree.Directory(10, of(key("/d/e/y", "3", 7)), true), List.of());
 
     @Test
     void addsNewKeyToLoadedDirectory() {
-        KeyTree.Step step = loaded.apply(set(key("/d/new", "v", 11)));
+        KeyTree.Step step = loaded.apply(List.of(set(key("/d/new", "v", 11))));
         assertThat(names(step.tree(), "/d")).containsExactly("e", "new", "x");
         assertThat(step.directories()).isEqualTo(Set.of(TreePath.of("/d")));
         assertThat(step.keys()).isEqualTo(Set.of(TreePath.of("/d/new")));
@@ -42,7 +48,7 @@ class KeyTreeTest {
                 new DirectoryNode(path, end, Optional.empty(), 11, 6),
                 Optional.of(new DirectoryNode(path, Optional.empty(), Optional.empty(), 6, 6)));
 
-        assertThat(loaded.apply(update).tree().entry(path))
+        assertThat(loaded.apply(List.of(update)).tree().entry(path))
                 .get()
                 .returns(6L, TreeEntry::modRevision)
                 .returns(end, TreeEntry::expiration);
@@ -50,16 +56,16 @@ class KeyTreeTest {
 
     @Test
     void ignoresKeyInUnloadedDirectory() {
-        KeyTree some =
-                KeyTree.empty(Optional.of(V2Names.HIDDEN_PREFIX)).loaded(TreePath.ROOT, of(directory("/d", 4)), 10);
-        KeyTree.Step step = some.apply(set(key("/d/new", "v", 11)));
+        KeyTree some = KeyTree.empty(Optional.of(V2Names.HIDDEN_PREFIX))
+                .loaded(TreePath.ROOT, new KeyTree.Directory(10, of(directory("/d", 4)), true), List.of());
+        KeyTree.Step step = some.apply(List.of(set(key("/d/new", "v", 11))));
         assertThat(step.directories()).isEmpty();
         assertThat(names(step.tree(), "/")).containsExactly("d");
     }
 
     @Test
     void addsIntermediateDirectories() {
-        KeyTree.Step step = loaded.apply(set(key("/n/m/k", "v", 11)));
+        KeyTree.Step step = loaded.apply(List.of(set(key("/n/m/k", "v", 11))));
         assertThat(step.tree().entry(TreePath.of("/n"))).get().returns(true, TreeEntry::isDirectory);
         assertThat(step.tree().directory(TreePath.of("/n"))).isEmpty();
     }
@@ -69,7 +75,8 @@ class KeyTreeTest {
         KeyTree live = loaded.apply(
                         List.of(set(key("/t", "1", 11)), set(directory("/t", 11)), set(key("/t/c", "2", 11))))
                 .tree();
-        KeyTree refreshed = live.loaded(TreePath.ROOT, of(directory("/t", 0)), 11);
+        KeyTree refreshed =
+                live.loaded(TreePath.ROOT, new KeyTree.Directory(11, of(directory("/t", 0)), true), List.of());
 
         assertThat(live.entry(TreePath.of("/t"))).get().returns(true, TreeEntry::isDirectory);
         assertThat(refreshed.entry(TreePath.of("/t"))).get().returns(true, TreeEntry::isDirectory);
@@ -77,7 +84,7 @@ class KeyTreeTest {
 
     @Test
     void ignoresEventThatListingAlreadyReflects() {
-        KeyTree.Step step = loaded.apply(set(key("/a", "old", 9)));
+        KeyTree.Step step = loaded.apply(List.of(set(key("/a", "old", 9))));
         assertThat(step.tree().entry(TreePath.of("/a")).orElseThrow().valuePreview())
                 .isEqualTo("1");
         assertThat(step.directories()).isEmpty();
@@ -87,21 +94,24 @@ class KeyTreeTest {
     void replaysEventsOntoListingFromLaggingMember() {
         KeyTree ahead = loaded.apply(List.of(set(key("/d/x", "new", 11)), removal("delete", "/d/e", true, 12)))
                 .tree();
-        KeyTree read = ahead.loaded(TreePath.of("/d"), of(key("/d/x", "2", 5), directory("/d/e", 6)), 10);
+        KeyTree read = ahead.loaded(
+                TreePath.of("/d"),
+                new KeyTree.Directory(10, of(key("/d/x", "2", 5), directory("/d/e", 6)), true),
+                List.of());
         assertThat(names(read, "/d")).containsExactly("x");
         assertThat(read.entry(TreePath.of("/d/x")).orElseThrow().valuePreview()).isEqualTo("new");
     }
 
     @Test
     void removingDirectoryUnloadsDescendants() {
-        KeyTree.Step step = loaded.apply(removal("delete", "/d", true, 11));
+        KeyTree.Step step = loaded.apply(List.of(removal("delete", "/d", true, 11)));
         assertThat(names(step.tree(), "/")).containsExactly("a");
         assertThat(step.tree().loadedDirectories()).isEqualTo(Set.of(TreePath.ROOT));
     }
 
     @Test
     void directoryExpiryRemovesChildren() {
-        KeyTree.Step step = loaded.apply(removal("expire", "/d/e", true, 11));
+        KeyTree.Step step = loaded.apply(List.of(removal("expire", "/d/e", true, 11)));
         assertThat(names(step.tree(), "/d")).containsExactly("x");
         assertThat(step.tree().directory(TreePath.of("/d/e"))).isEmpty();
         assertThat(step.keys()).isEmpty();
@@ -109,13 +119,16 @@ class KeyTreeTest {
 
     @Test
     void keyExpiryRemovesOnlyThatKey() {
-        assertThat(names(loaded.apply(removal("expire", "/d/x", false, 11)).tree(), "/d"))
+        assertThat(names(
+                        loaded.apply(List.of(removal("expire", "/d/x", false, 11)))
+                                .tree(),
+                        "/d"))
                 .containsExactly("e");
     }
 
     @Test
     void directoryReplacesKey() {
-        KeyTree.Step step = loaded.apply(set(directory("/a", 11)));
+        KeyTree.Step step = loaded.apply(List.of(set(directory("/a", 11))));
         assertThat(step.tree().entry(TreePath.of("/a"))).get().returns(true, TreeEntry::isDirectory);
     }
 
@@ -139,7 +152,10 @@ class KeyTreeTest {
     @Test
     void knownHiddenKeysSurviveReload() {
         KeyTree tree = loaded.reread(TreeEntry.of(key("/_h", "v", 8)), 10)
-                .loaded(TreePath.ROOT, of(key("/a", "1", 3), directory("/d", 4)), 12);
+                .loaded(
+                        TreePath.ROOT,
+                        new KeyTree.Directory(12, of(key("/a", "1", 3), directory("/d", 4)), true),
+                        List.of());
         assertThat(names(tree, "/")).containsExactly("d", "_h", "a");
         assertThat(tree.hidden(TreePath.ROOT)).extracting(TreeEntry::key).containsExactly(TreePath.of("/_h"));
         assertThat(names(tree.missing(TreePath.of("/_h"), 12), "/")).containsExactly("d", "a");
@@ -149,20 +165,21 @@ class KeyTreeTest {
     void rereadingKeyReplacesItsEntryAndOverridesOlderEvents() {
         KeyTree tree = loaded.reread(TreeEntry.of(key("/d/x", "new", 12)), 12);
         assertThat(tree.entry(TreePath.of("/d/x")).orElseThrow().valuePreview()).isEqualTo("new");
-        assertThat(tree.apply(set(key("/d/x", "old", 11))).keys()).isEmpty();
+        assertThat(tree.apply(List.of(set(key("/d/x", "old", 11)))).keys()).isEmpty();
     }
 
     @Test
     void eventTakesPrecedenceOverOlderResponse() {
-        KeyTree tree = loaded.apply(removal("delete", "/d/x", false, 12)).tree();
+        KeyTree tree =
+                loaded.apply(List.of(removal("delete", "/d/x", false, 12))).tree();
         assertThat(tree.reread(TreeEntry.of(key("/d/x", "2", 5)), 11)).isSameAs(tree);
-        KeyTree set = loaded.apply(set(key("/d/e/n", "2", 12))).tree();
+        KeyTree set = loaded.apply(List.of(set(key("/d/e/n", "2", 12)))).tree();
         assertThat(set.missing(TreePath.of("/d/e"), 11)).isSameAs(set);
     }
 
     @Test
     void findsExpiredKeys() {
-        KeyTree tree = loaded.apply(set(KeyNodes.expiring("/d/t", "v", 11, Instant.ofEpochMilli(5000))))
+        KeyTree tree = loaded.apply(List.of(set(KeyNodes.expiring("/d/t", "v", 11, Instant.ofEpochMilli(5000)))))
                 .tree();
         assertThat(tree.expired(5000, 10)).isEmpty();
         assertThat(tree.expired(5001, 10)).extracting(TreeEntry::key).containsExactly(TreePath.of("/d/t"));
@@ -171,8 +188,9 @@ class KeyTreeTest {
 
     @Test
     void updatesLoadedHiddenDirectory() {
-        KeyTree tree = loaded.loaded(TreePath.of("/_h"), of(key("/_h/k", "1", 8)), 10)
-                .apply(set(key("/_h/k", "2", 11)))
+        KeyTree tree = loaded.loaded(
+                        TreePath.of("/_h"), new KeyTree.Directory(10, of(key("/_h/k", "1", 8)), true), List.of())
+                .apply(List.of(set(key("/_h/k", "2", 11))))
                 .tree();
         assertThat(tree.entry(TreePath.of("/_h/k")).orElseThrow().valuePreview())
                 .isEqualTo("2");
@@ -180,7 +198,8 @@ class KeyTreeTest {
 
     @Test
     void unloadsDirectoriesMissingFromReload() {
-        KeyTree tree = loaded.afterGap().loaded(TreePath.ROOT, of(key("/a", "1", 3)), 2000);
+        KeyTree tree = loaded.afterGap()
+                .loaded(TreePath.ROOT, new KeyTree.Directory(2000, of(key("/a", "1", 3)), true), List.of());
         assertThat(tree.loadedDirectories()).isEqualTo(Set.of(TreePath.ROOT));
     }
 

@@ -36,7 +36,8 @@ class TreeLinesTest {
                     directories.add(path);
                 }
             }
-            tree = tree.loaded(TreePath.of(directory), Children.of(children), 1);
+            tree = tree.loaded(
+                    TreePath.of(directory), new KeyTree.Directory(1, Children.of(children), true), List.of());
             if (random.nextInt(5) > 0) {
                 open.expand(TreePath.of(directory));
             }

@@ -7,6 +7,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Key;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.RolledBackException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.ClusterClient;
@@ -21,6 +22,7 @@ import io.e3fx.testkit.TestKit;
 import io.e3fx.testkit.Writes;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +40,8 @@ class RollbackDetectionTest {
     private final TestKit kit = new TestKit();
 
     private final TestCluster cluster = kit.cluster();
-    private final ClusterIdentity identity = new ClusterIdentity("/", kit.clock());
+    private final ClusterIdentity identity =
+            new ClusterIdentity("/", kit.clock(), Optional.empty(), new PasswordGuard.Sightings());
     private final List<WatchUpdate> updates = new CopyOnWriteArrayList<>();
 
     @ParameterizedTest

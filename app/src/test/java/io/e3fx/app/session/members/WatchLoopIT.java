@@ -8,6 +8,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Key;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
@@ -17,6 +18,7 @@ import io.e3fx.client.v3.V3Client;
 import io.e3fx.testkit.Needs;
 import io.e3fx.testkit.Writes;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +40,7 @@ class WatchLoopIT {
                 WatchLoop watch = new WatchLoop(
                         client,
                         TreePath.ROOT,
-                        new ClusterIdentity("/", Scheduler.SYSTEM),
+                        new ClusterIdentity("/", Scheduler.SYSTEM, Optional.empty(), new PasswordGuard.Sightings()),
                         updates::add,
                         Scheduler.SYSTEM)) {
             Thread.startVirtualThread(watch);

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.ClusterIdentity.Rollback;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.RolledBackException;
 import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Endpoint;
@@ -21,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -48,7 +50,8 @@ class WatchLoopTest {
         member.setExecutor(threads);
         member.createContext("/v2/keys", this::respond);
         member.start();
-        ClusterIdentity cluster = new ClusterIdentity("/", Scheduler.SYSTEM);
+        ClusterIdentity cluster =
+                new ClusterIdentity("/", Scheduler.SYSTEM, Optional.empty(), new PasswordGuard.Sightings());
         client = new V2Client(
                 List.of(Endpoint.parse("http://127.0.0.1:" + member.getAddress().getPort())),
                 Untimed.options().withCluster(cluster));

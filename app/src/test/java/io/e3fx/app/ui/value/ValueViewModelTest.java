@@ -48,12 +48,12 @@ class ValueViewModelTest {
 
     @Test
     void detectsAndValidatesFormat() {
-        model.show(TreePath.of("/a"), Bytes.of("{\"a\": }"));
+        model.show(TreePath.of("/a"), Bytes.of("{\"a\": }"), 0);
         settle();
         assertThat(state().format()).isEqualTo(Format.JSON);
         assertThat(state().check()).containsInstanceOf(FormatCheck.Invalid.class);
         assertThat(model.coloursProperty().get().count()).isPositive();
-        model.show(TreePath.of("/a"), Bytes.of("{\"a\": 1}"));
+        model.show(TreePath.of("/a"), Bytes.of("{\"a\": 1}"), 0);
         settle();
         assertThat(state().check()).contains(new FormatCheck.Valid());
     }
@@ -62,13 +62,13 @@ class ValueViewModelTest {
     void indentedJsonKeepsItsEscapesThroughABrokenDraft() {
         String stored = "{\r\n    \"a\": \"\\u4e0a\"\r\n}";
         model.layout().setBase(Bytes.of(stored));
-        model.show(TreePath.of("/a"), Bytes.of(stored));
+        model.show(TreePath.of("/a"), Bytes.of(stored), 0);
         model.setEditable(true);
         assertThat(state().display()).isEqualTo(Display.UNESCAPED);
         model.buffer().change(shown().replace("上\"", "上"));
         Bytes draft = model.valueProperty().get();
-        model.show(TreePath.of("/b"), Bytes.EMPTY);
-        model.show(TreePath.of("/a"), draft);
+        model.show(TreePath.of("/b"), Bytes.EMPTY, 0);
+        model.show(TreePath.of("/a"), draft, 0);
         model.buffer().change(shown().replace("上", "上海\""));
         model.showAs(Display.AS_IS);
         settle();
@@ -78,7 +78,7 @@ class ValueViewModelTest {
 
     @Test
     void reformattedJsonStaysReadableAndEscaped() {
-        model.show(TreePath.of("/a"), Bytes.of("[ \"\\u4e0a\"]"));
+        model.show(TreePath.of("/a"), Bytes.of("[ \"\\u4e0a\"]"), 0);
         model.minify();
         settle();
         assertThat(shown()).isEqualTo("[\"上\"]");
@@ -93,11 +93,11 @@ class ValueViewModelTest {
 
     @Test
     void remembersSelectedFormatPerKey() {
-        model.show(TreePath.of("/a"), Bytes.of("a: 1"));
+        model.show(TreePath.of("/a"), Bytes.of("a: 1"), 0);
         model.selectFormat(Optional.of(Format.YAML));
-        model.show(TreePath.of("/b"), Bytes.of("a: 1"));
+        model.show(TreePath.of("/b"), Bytes.of("a: 1"), 0);
         assertThat(state().selected()).isEmpty();
-        model.show(TreePath.of("/a"), Bytes.of("a: 2"));
+        model.show(TreePath.of("/a"), Bytes.of("a: 2"), 0);
         assertThat(state().format()).isEqualTo(Format.YAML);
         model.selectFormat(Optional.empty());
         assertThat(state().format()).isEqualTo(Format.PLAIN);
@@ -106,7 +106,7 @@ class ValueViewModelTest {
     @Test
     void formattingWithoutDraftChangesOnlyDisplay() {
         String value = "{\"a\":\n1}";
-        model.show(TreePath.of("/a"), Bytes.of(value));
+        model.show(TreePath.of("/a"), Bytes.of(value), 0);
         model.prettyPrint();
         settle();
         assertThat(shown()).isEqualTo("{\n  \"a\": 1\n}");
@@ -119,7 +119,7 @@ class ValueViewModelTest {
 
     @Test
     void formattingDraftIsOneUndoableEdit() {
-        model.show(TreePath.of("/a"), Bytes.of("{\"a\":1}"));
+        model.show(TreePath.of("/a"), Bytes.of("{\"a\":1}"), 0);
         model.setEditable(true);
         model.prettyPrint();
         settle();
@@ -130,7 +130,7 @@ class ValueViewModelTest {
 
     @Test
     void formattingDoesNotOverwriteConcurrentTyping() {
-        model.show(TreePath.of("/a"), Bytes.of("{\"a\":1}"));
+        model.show(TreePath.of("/a"), Bytes.of("{\"a\":1}"), 0);
         model.setEditable(true);
         model.prettyPrint();
         model.buffer().replace(9, 10, "2");
@@ -140,12 +140,12 @@ class ValueViewModelTest {
 
     @Test
     void formattingInvalidValueLeavesItUnchangedAndReportsError() {
-        model.show(TreePath.of("/a"), Bytes.of("{\"a\":}"));
+        model.show(TreePath.of("/a"), Bytes.of("{\"a\":}"), 0);
         model.prettyPrint();
         settle();
         assertThat(shown()).isEqualTo("{\"a\":}");
         assertThat(state().failure()).containsInstanceOf(ConversionFailure.Broken.class);
-        model.show(TreePath.of("/b"), Bytes.of("x"));
+        model.show(TreePath.of("/b"), Bytes.of("x"), 0);
         assertThat(state().failure()).isEmpty();
     }
 
@@ -153,7 +153,7 @@ class ValueViewModelTest {
     void decodesBase64AsReadOnlyTextOrBytes() {
         byte[] bytes = "gr\u00fc\u00dfe".getBytes(StandardCharsets.UTF_8);
         String value = Base64.getEncoder().encodeToString(bytes);
-        model.show(TreePath.of("/a"), Bytes.of(value));
+        model.show(TreePath.of("/a"), Bytes.of(value), 0);
         model.setEditable(true);
         settle();
         assertThat(state().facts().isBase64()).isTrue();
@@ -179,14 +179,14 @@ class ValueViewModelTest {
     @Test
     void analysesLargeValueInBackgroundAndDropsStaleResults() {
         String large = "[" + "1,".repeat(ValueViewModel.MAX_SYNC_HIGHLIGHT_BYTES) + "\n1]";
-        model.show(TreePath.of("/a"), Bytes.of(large));
+        model.show(TreePath.of("/a"), Bytes.of(large), 0);
         assertThat(shown()).isEqualTo(large);
         assertThat(model.coloursProperty().get().count()).isZero();
-        model.show(TreePath.of("/b"), Bytes.of("plain"));
+        model.show(TreePath.of("/b"), Bytes.of("plain"), 0);
         settle();
         assertThat(state().format()).isEqualTo(Format.PLAIN);
         assertThat(model.coloursProperty().get().count()).isZero();
-        model.show(TreePath.of("/a"), Bytes.of(large));
+        model.show(TreePath.of("/a"), Bytes.of(large), 0);
         settle();
         assertThat(state().format()).isEqualTo(Format.JSON);
         assertThat(model.coloursProperty().get().count()).isPositive();
@@ -196,7 +196,7 @@ class ValueViewModelTest {
     void laysOutLargeJsonInBackgroundAndAlwaysHasLastKeystroke() {
         String rest = "1,".repeat(Expansion.MAX_SYNC_CHARS) + "1]";
         model.layout().allowDeferring();
-        model.show(TreePath.of("/a"), Bytes.of("[" + rest));
+        model.show(TreePath.of("/a"), Bytes.of("[" + rest), 0);
         model.setEditable(true);
         assertThat(shown()).isEmpty();
         assertThat(state().isEditable()).isFalse();
@@ -213,17 +213,17 @@ class ValueViewModelTest {
         assertThat(model.valueProperty().get()).isEqualTo(Bytes.of("[32" + rest));
 
         model.buffer().replace(4, 4, "4");
-        model.show(TreePath.of("/b"), Bytes.of("other"));
+        model.show(TreePath.of("/b"), Bytes.of("other"), 0);
         settle();
         assertThat(model.valueProperty().get()).isEqualTo(Bytes.of("other"));
     }
 
     @Test
     void keepsDisplayModeWhenValueChanges() {
-        model.show(TreePath.of("/a"), Bytes.of("{\"a\":1}"));
+        model.show(TreePath.of("/a"), Bytes.of("{\"a\":1}"), 0);
         model.showAs(Display.BYTES);
         settle();
-        model.show(TreePath.of("/a"), Bytes.of("{\"a\":2}"));
+        model.show(TreePath.of("/a"), Bytes.of("{\"a\":2}"), 0);
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
         assertThat(shown()).contains("3a32 7d");
@@ -240,7 +240,7 @@ class ValueViewModelTest {
 
     @Test
     void showsBinaryDataAsDumpAndEditsItAsHex() {
-        model.show(TreePath.of("/a"), Bytes.parse("\"\\xff\\x00a\""));
+        model.show(TreePath.of("/a"), Bytes.parse("\"\\xff\\x00a\""), 0);
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
         assertThat(shown()).startsWith("000000: ff00 61 ").endsWith("..a\n");
@@ -259,7 +259,7 @@ class ValueViewModelTest {
         model.setEditable(false);
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
-        model.show(TreePath.of("/b"), Bytes.of("text"));
+        model.show(TreePath.of("/b"), Bytes.of("text"), 0);
         settle();
         assertThat(shown()).isEqualTo("text");
         assertThat(state().display()).isEqualTo(Display.AS_IS);
@@ -272,12 +272,12 @@ class ValueViewModelTest {
             out.write("{\"a\": 1}".getBytes(StandardCharsets.UTF_8));
         }
         Bytes value = Bytes.of(packed.toByteArray());
-        model.show(TreePath.of("/a"), value);
+        model.show(TreePath.of("/a"), value, 0);
         settle();
         assertThat(state().display()).isEqualTo(Display.UNPACKED);
         assertThat(shown()).isEqualTo("{\"a\": 1}");
         assertThat(model.valueProperty().get()).isEqualTo(value);
-        model.show(TreePath.of("/b"), value.slice(0, 12));
+        model.show(TreePath.of("/b"), value.slice(0, 12), 0);
         settle();
         assertThat(state().display()).isEqualTo(Display.BYTES);
         assertThat(state().failure()).containsInstanceOf(ConversionFailure.Corrupt.class);
@@ -304,8 +304,8 @@ class ValueViewModelTest {
 
     @Test
     void lateDecodingOfPreviousValueDoesNotReplaceCurrentValue() {
-        model.show(TreePath.of("/a"), Samples.secret("hunter2"));
-        model.show(TreePath.of("/b"), Bytes.of("text"));
+        model.show(TreePath.of("/a"), Samples.secret("hunter2"), 0);
+        model.show(TreePath.of("/b"), Bytes.of("text"), 0);
         settle();
         assertThat(shown()).isEqualTo("text");
     }

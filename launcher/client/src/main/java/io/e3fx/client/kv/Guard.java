@@ -14,10 +14,6 @@ public sealed interface Guard {
         return new Matches(OptionalLong.of(modRevision), Optional.empty());
     }
 
-    static Matches value(Bytes value) {
-        return new Matches(OptionalLong.empty(), Optional.of(value));
-    }
-
     enum Existence implements Guard {
         ANY,
         MUST_NOT_EXIST,

@@ -3,7 +3,6 @@ package io.e3fx.client.lease;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnexpectedReplyException;
 import io.e3fx.client.kv.KeyEntry;
@@ -43,9 +42,6 @@ public interface LeaseAccess {
      * @throws RejectedException with {@link Reason#PERMISSION_DENIED} when the user may not read all of its keys
      */
     Optional<Lease> read(long id) throws EtcdException, InterruptedException;
-
-    /** The lease of a key; absent when the key has none or does not exist. */
-    Optional<Lease> ofKey(Key key) throws EtcdException, InterruptedException;
 
     /**
      * Grants a lease and returns its ID.

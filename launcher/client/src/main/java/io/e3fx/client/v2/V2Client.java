@@ -1,7 +1,6 @@
 package io.e3fx.client.v2;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
@@ -59,10 +58,6 @@ public final class V2Client implements ClusterClient {
 
     public V2Client(List<Endpoint> endpoints) {
         this(endpoints, ClientOptions.defaults());
-    }
-
-    public V2Client(List<Endpoint> endpoints, ClientLimits limits) {
-        this(endpoints, ClientOptions.defaults().withLimits(limits));
     }
 
     public V2Client(List<Endpoint> endpoints, ClientOptions options) {
@@ -398,15 +393,6 @@ public final class V2Client implements ClusterClient {
                     .startsWith("ok");
         }
         return verdict.contains("\"true\"");
-    }
-
-    /** The client URLs of all members, sorted, as {@code /v2/machines} gives them. */
-    public Reply<List<String>> machines() throws EtcdException, InterruptedException {
-        return failover.execute(
-                Request.get("/v2/machines"),
-                response -> Arrays.stream(response.text().split(", "))
-                        .filter(url -> !url.isEmpty())
-                        .toList());
     }
 
     @Override

@@ -56,7 +56,8 @@ class KeyAccessTest {
         assertThat(List.of(
                         CREATE,
                         new Write.Put(KEY.key(), VALUE, Ttl.NONE, stale),
-                        new Write.Delete(KEY.key(), Guard.value(Bytes.of("other"))),
+                        new Write.Delete(
+                                KEY.key(), new Guard.Matches(OptionalLong.empty(), Optional.of(Bytes.of("other")))),
                         new Write.SetTtl(KEY.key(), new Ttl.Seconds(60), stale)))
                 .map(keys::write)
                 .containsOnly(new WriteOutcome.Conflict(KEY.key(), Optional.of(current)));
@@ -74,7 +75,7 @@ class KeyAccessTest {
     @Test
     void v2RejectsGuardsThatItCannotExpress() {
         KeyAccess keys = connect(ApiVersion.V2, kit.options());
-        Guard empty = Guard.value(Bytes.EMPTY);
+        Guard empty = new Guard.Matches(OptionalLong.empty(), Optional.of(Bytes.EMPTY));
 
         assertThat(List.<Write>of(
                         new Write.Put(KEY.key(), VALUE, Ttl.NONE, empty),

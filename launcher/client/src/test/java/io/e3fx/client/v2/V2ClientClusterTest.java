@@ -93,13 +93,4 @@ class V2ClientClusterTest {
             assertThat(client.via(bad.endpoint()).health().value()).isEqualTo(Health.UNHEALTHY);
         }
     }
-
-    @Test
-    void parsesClientUrlsFromMachinesResponse() throws Exception {
-        try (FakeMember member = new FakeMember(
-                        (_, out) -> FakeMember.write(out, 200, "text/plain", "", "http://a:2379, http://b:2379"));
-                V2Client client = client(member.endpoint())) {
-            assertThat(client.machines().value()).containsExactly("http://a:2379", "http://b:2379");
-        }
-    }
 }

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.FakeMember;
 import io.e3fx.client.Key;
@@ -160,7 +161,7 @@ class V2ClientTest {
             client.delete("/k");
             client.deleteDirectory("/d");
             client.deleteRecursively("/d");
-            client.compareAndDelete("/k", Guard.value(Bytes.of("é")));
+            client.compareAndDelete("/k", new Guard.Matches(OptionalLong.empty(), Optional.of(Bytes.of("é"))));
 
             assertThat(member.requests().stream().map(r -> r.line().replace(" HTTP/1.1", "") + " " + r.body()))
                     .containsExactly(
@@ -190,7 +191,7 @@ class V2ClientTest {
                 V2Client client = client(member.endpoint())) {
             client.get("/a");
             client.health();
-            client.machines();
+
             client.set("/b", "x");
 
             assertThat(member.connections()).isEqualTo(1);
@@ -353,7 +354,8 @@ class V2ClientTest {
         CountDownLatch never = new CountDownLatch(1);
         ClientLimits limits = ClientLimits.defaults().withTimeouts(Untimed.TIMEOUT, Duration.ofMillis(50));
         try (FakeMember silent = new FakeMember((_, _) -> await(never));
-                V2Client client = new V2Client(List.of(silent.endpoint()), limits)) {
+                V2Client client = new V2Client(
+                        List.of(silent.endpoint()), ClientOptions.defaults().withLimits(limits))) {
             assertThatThrownBy(() -> client.get("/foo"))
                     .isInstanceOf(UnavailableException.class)
                     .hasMessageContaining("no response within 50 ms");
@@ -378,7 +380,8 @@ class V2ClientTest {
                     FakeMember.chunk(out, "{\"action\":");
                     await(never);
                 });
-                V2Client client = new V2Client(List.of(stopping.endpoint()), limits)) {
+                V2Client client = new V2Client(
+                        List.of(stopping.endpoint()), ClientOptions.defaults().withLimits(limits))) {
             assertThatThrownBy(() -> client.get("/foo"))
                     .isInstanceOf(UnavailableException.class)
                     .hasMessageContaining("no data received for 50 ms");

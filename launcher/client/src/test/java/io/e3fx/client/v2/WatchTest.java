@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.FakeMember;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
@@ -257,7 +258,8 @@ class WatchTest {
                     FakeMember.chunk(out, event(123456));
                     await(never);
                 });
-                V2Client client = new V2Client(List.of(member.endpoint()), limits);
+                V2Client client = new V2Client(
+                        List.of(member.endpoint()), ClientOptions.defaults().withLimits(limits));
                 WatchStream stream = client.stream(Watch.key(TreePath.of("/a")))) {
             assertThat(next(stream)).isEqualTo(28);
             assertThatThrownBy(stream::next)

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.v2.ErrorCode;
+import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /**
@@ -28,7 +30,9 @@ interface ContractPart {
 
     /** A client that checks the cluster's identity, as the app's clients do. */
     default V3Client connect(ClientOptions options) {
-        return servers().v3(options.withCluster(new ClusterIdentity("/", options.scheduler())));
+        return servers()
+                .v3(options.withCluster(new ClusterIdentity(
+                        "/", options.scheduler(), Optional.empty(), new PasswordGuard.Sightings())));
     }
 
     default void assertRejected(ThrowingCallable call, Reason reason) {

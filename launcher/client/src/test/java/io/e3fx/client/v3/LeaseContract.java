@@ -27,7 +27,7 @@ interface LeaseContract extends ContractPart {
             long empty = leases.grant(Duration.ofSeconds(300));
             Writes.applied(client, Write.put(Key.of("/s/a"), Bytes.of("1"), new Ttl.Seconds(100)));
             Writes.applied(client, Write.put(Key.of("/forever"), Bytes.of("1"), Ttl.NONE));
-            Lease timed = leases.ofKey(Key.of("/s/a")).orElseThrow();
+            Lease timed = Writes.leaseOf(client, "/s/a");
             assertThat(timed.keys()).containsExactly(Key.of("/s/a"));
             assertThat(timed.keyCount()).isEqualTo(1);
             assertThat(timed.grantedTtl()).isEqualTo(Duration.ofSeconds(100));
@@ -37,8 +37,7 @@ interface LeaseContract extends ContractPart {
                     .isBetween(Duration.ofSeconds(50), Duration.ofSeconds(100));
             assertThat(leases.ids()).containsExactlyInAnyOrder(empty, timed.id());
             assertThat(leases.read(empty).orElseThrow().keys()).isEmpty();
-            assertThat(leases.ofKey(Key.of("/forever"))).isEmpty();
-            assertThat(leases.ofKey(Key.of("/none"))).isEmpty();
+
             assertThat(leases.renew(timed.id())).isEqualTo(Duration.ofSeconds(100));
 
             try (WatchStream watch = client.keys().follow(TreePath.ROOT, 0)) {
@@ -75,14 +74,10 @@ interface LeaseContract extends ContractPart {
         try (V3Client root = connect()) {
             Writes.applied(root, Write.put(Key.of("/app/mine/a"), Bytes.of("1"), new Ttl.Seconds(100)));
             Writes.applied(root, Write.put(Key.of("/zzz"), Bytes.of("1"), new Ttl.Seconds(100)));
-            long others = root.leases().ofKey(Key.of("/zzz")).orElseThrow().id();
+            long others = Writes.leaseOf(root, "/zzz").id();
             servers().enableAuth();
             try (V3Client user = connect(options().withCredentials(Servers.ANNA))) {
-                assertThat(user.leases()
-                                .ofKey(Key.of("/app/mine/a"))
-                                .orElseThrow()
-                                .keys())
-                        .containsExactly(Key.of("/app/mine/a"));
+                assertThat(Writes.leaseOf(user, "/app/mine/a").keys()).containsExactly(Key.of("/app/mine/a"));
                 if (!servers().isRealEtcd()) {
                     // This check is skipped on real etcd, because 3.4.23 returns a lease's keys to any user.
                     assertRejected(() -> user.leases().read(others), Reason.PERMISSION_DENIED);

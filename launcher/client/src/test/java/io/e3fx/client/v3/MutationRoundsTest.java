@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Key;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Ttl;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -38,8 +40,11 @@ class MutationRoundsTest {
     private final TestCluster cluster = kit.cluster();
 
     @AutoClose
-    private final V3Client client =
-            new V3Client(cluster.endpoints(), kit.options().withCluster(new ClusterIdentity("/", kit.clock())));
+    private final V3Client client = new V3Client(
+            cluster.endpoints(),
+            kit.options()
+                    .withCluster(
+                            new ClusterIdentity("/", kit.clock(), Optional.empty(), new PasswordGuard.Sightings())));
 
     private final List<Mutation.Step> steps = new ArrayList<>();
 

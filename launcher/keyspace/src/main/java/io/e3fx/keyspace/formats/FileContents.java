@@ -28,8 +28,4 @@ public record FileContents(List<FileEntry> entries, Naming naming, Losses losses
         entries = List.copyOf(entries);
         listEnds = List.copyOf(listEnds);
     }
-
-    FileContents(List<FileEntry> entries, Losses losses) {
-        this(entries, Naming.RELATIVE, losses, List.of());
-    }
 }

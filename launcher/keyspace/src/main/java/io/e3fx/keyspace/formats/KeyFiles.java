@@ -43,11 +43,6 @@ public final class KeyFiles {
 
     private KeyFiles() {}
 
-    /** Reads a file, or all files in a folder. The items of a list become keys. */
-    public static FileContents read(Path path, char separator) throws InvalidFileException {
-        return read(ImportSource.of(path), separator, ReadOptions.DEFAULT);
-    }
-
     /** Reads all keys into memory. */
     public static FileContents read(ImportSource source, char separator, ReadOptions options)
             throws InvalidFileException {
@@ -129,17 +124,7 @@ public final class KeyFiles {
         }
     }
 
-    public static FileContents read(String fileName, byte[] bytes, char separator) throws InvalidFileException {
-        EntryCollector entries = new EntryCollector(Optional.empty(), ReadOptions.DEFAULT);
-        read(
-                new ImportSource.OnDisk(Path.of(fileName), Optional.empty()),
-                () -> new ByteArrayInputStream(bytes),
-                separator,
-                entries);
-        return entries.contents();
-    }
-
-    private static void read(ImportSource.OnDisk file, TextFile.Source source, char separator, EntryCollector entries)
+    static void read(ImportSource.OnDisk file, TextFile.Source source, char separator, EntryCollector entries)
             throws InvalidFileException {
         try {
             rejectEtcdctlOutput(source);

@@ -47,17 +47,7 @@ public final class SpooledFile implements AutoCloseable {
         void readInto(EntryCollector found) throws InvalidFileException;
     }
 
-    /** Reads a file or a folder, and treats each name in it as a complete key. Blocks. */
-    public SpooledFile(Path path) throws InvalidFileException {
-        this(path, "", TreePath.SLASH);
-    }
-
     /** Reads a file or a folder, and places its keys in the directory that the user typed. Blocks. */
-    public SpooledFile(Path path, String directory, char separator) throws InvalidFileException {
-        this(path, directory, separator, ReadOptions.DEFAULT);
-    }
-
-    /** Reads a file or a folder, with a choice of its documents and of what its lists become. Blocks. */
     public SpooledFile(Path path, String directory, char separator, ReadOptions options) throws InvalidFileException {
         this(ImportSource.of(path), directory, separator, options);
     }

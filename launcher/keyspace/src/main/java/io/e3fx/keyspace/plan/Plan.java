@@ -104,15 +104,11 @@ public final class Plan implements AutoCloseable {
     }
 
     /**
-     * Returns a plan that recreates deleted keys, except those that exist again.
+     * Returns a plan that recreates deleted keys, except those that exist again. Blocks.
      *
      * @param liveLeases those of the keys' leases that still exist
+     * @param files the files that contain the keys, which the plan then owns
      */
-    public static Plan restoring(List<KeyEntry> keys, Set<Long> liveLeases, Instant now) {
-        return restoring(List.copyOf(keys), liveLeases, now, new DiskLists());
-    }
-
-    /** Restores keys that are in the given files, which the plan then owns. Blocks. */
     public static Plan restoring(List<KeyEntry> keys, Set<Long> liveLeases, Instant now, DiskLists files) {
         return of(new PlanOrigin(Kind.RESTORE, now), keys, liveLeases, PlannedDeletes.NONE, files);
     }
@@ -150,10 +146,6 @@ public final class Plan implements AutoCloseable {
         index.setLiveLeases(liveLeases, items);
         return new Plan(
                 origin, new PlannedPuts(new Targets.Flat(items, List.of()), index), deletes, OnExisting.SKIP, files);
-    }
-
-    public Plan with(DeleteCount count) {
-        return new Plan(origin, puts, deletes.with(count), onExisting, files, modifiedRows);
     }
 
     /** Returns a plan with other directories. The targets must have the same puts. */

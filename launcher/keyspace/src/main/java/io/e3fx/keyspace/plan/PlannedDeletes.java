@@ -32,10 +32,6 @@ public record PlannedDeletes(
                 () -> writes, writes.size() - prefixes, prefixes, Optional.empty(), Growth.NONE, false);
     }
 
-    PlannedDeletes with(DeleteCount counted) {
-        return new PlannedDeletes(writes, keyCount, prefixCount, Optional.of(counted), growth, forcesOneTransaction);
-    }
-
     PlannedDeletes inOneTransaction() {
         return new PlannedDeletes(writes, keyCount, prefixCount, count, growth, true);
     }

@@ -90,11 +90,6 @@ public sealed interface TaskFailure {
             /** A replacement leaves the value as it is. The preview says why. */
             OMITTED
         }
-
-        /** Creates a failure caused by the key itself. */
-        public Blocked(Key key, Reason reason) {
-            this(key, reason, key);
-        }
     }
 
     /** The directory looks empty in a listing, but still contains hidden keys. */

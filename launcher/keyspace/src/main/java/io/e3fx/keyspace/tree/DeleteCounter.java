@@ -50,12 +50,6 @@ public final class DeleteCounter {
         this.progress = progress;
     }
 
-    public static DeleteCount count(KeyAccess access, List<Write> deletes) throws EtcdException, InterruptedException {
-        try (DeletePreview preview = preview(access, deletes, _ -> {})) {
-            return preview.count();
-        }
-    }
-
     /**
      * Lists the keys, except those that were written after the {@code maxRevision} of their prefix. Blocks.
      *

@@ -41,7 +41,6 @@ import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import io.e3fx.keyspace.v2.HiddenKeys;
 import io.e3fx.keyspace.v2.V2Destination;
 import io.e3fx.keyspace.v2.V2Targets;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -157,12 +156,6 @@ public final class TreePlanner {
     /** Returns the destination that plans write to: a v3 or a v2 one, depending on the connection's API. */
     public static Destination destination(KeyAccess keys) {
         return keys.revisions().isPresent() ? new FlatDestination(keys, keys.inBulk()) : new V2Destination(keys);
-    }
-
-    /** Compares a file or a folder of files with this keyspace. The items of a list become keys. */
-    public Differences compareFile(Path file, KeyNaming naming, String directory, Plan.Kind kind, Scope scope)
-            throws InvalidFileException, EtcdException, InterruptedException {
-        return compareFile(ImportSource.of(file), ReadOptions.DEFAULT, naming, directory, kind, scope);
     }
 
     /**

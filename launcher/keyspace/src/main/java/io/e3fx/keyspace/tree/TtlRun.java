@@ -64,16 +64,6 @@ public final class TtlRun implements Job {
     private final Scheduler clock;
     private final ShownRevisions shown;
 
-    public TtlRun(
-            KeyAccess keys,
-            List<TreePath> targets,
-            Change change,
-            Notice notice,
-            OperationLimits limits,
-            Scheduler clock) {
-        this(keys, targets, ShownRevisions.NONE, change, notice, limits, clock);
-    }
-
     /** Creates a run that reports a conflict for each key that has changed since it was shown. */
     public TtlRun(
             KeyAccess keys,

@@ -41,6 +41,6 @@ final class Exports {
     static FileContents contents(Export export) {
         List<FileEntry> entries = new ArrayList<>();
         export.entries().forEach(item -> entries.add(item.entry()));
-        return new FileContents(entries, export.losses());
+        return new FileContents(entries, FileContents.Naming.RELATIVE, export.losses(), List.of());
     }
 }

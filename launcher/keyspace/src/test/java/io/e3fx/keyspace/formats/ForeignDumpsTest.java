@@ -25,7 +25,7 @@ class ForeignDumpsTest {
     private static final Bytes BINARY = Bytes.of(new byte[] {(byte) 0xff});
 
     private static FileContents read(String name, String text) throws InvalidFileException {
-        return KeyFiles.read(name, text.replace('\'', '"').getBytes(UTF_8), '/');
+        return Imports.read(name, text.replace('\'', '"').getBytes(UTF_8), '/');
     }
 
     @ParameterizedTest
@@ -116,7 +116,7 @@ class ForeignDumpsTest {
 
     @Test
     void rejectsProtobufOutput() {
-        assertThatThrownBy(() -> KeyFiles.read("x.pb", HexFormat.of().parseHex("0a1a08b298eaf1"), '/'))
+        assertThatThrownBy(() -> Imports.read("x.pb", HexFormat.of().parseHex("0a1a08b298eaf1"), '/'))
                 .hasMessage("ETCDCTL_OUTPUT");
     }
 
@@ -144,7 +144,7 @@ class ForeignDumpsTest {
 
         String table = "Key,Value,Value Encoding,Revision,Version,Lease\r\n"
                 + "[base64:/w==],/w==,base64,3,1,7\r\n/a,\"'=1\r\n2\",utf8,4,1,0";
-        FileContents csv = KeyFiles.read("x.csv", table.getBytes(UTF_8), '/');
+        FileContents csv = Imports.read("x.csv", table.getBytes(UTF_8), '/');
         assertThat(csv.entries()).containsExactly(new FileEntry(BINARY, BINARY), new FileEntry("/a", "'=1\r\n2"));
         assertThat(csv.naming()).isEqualTo(FileContents.Naming.WHOLE);
         assertThat(csv.losses().count(Loss.TTL)).isOne();
@@ -182,8 +182,11 @@ class ForeignDumpsTest {
         Files.createSymbolicLink(folder.resolve("..data"), data.getFileName());
         Files.createSymbolicLink(folder.resolve("mode"), Path.of("..data/mode"));
         Files.createSymbolicLink(folder.resolve("db"), Path.of("..data/db"));
-        assertThat(KeyFiles.read(folder, '/'))
+        assertThat(KeyFiles.read(ImportSource.of(folder), '/', ReadOptions.DEFAULT))
                 .isEqualTo(new FileContents(
-                        List.of(new FileEntry("db/port", "5432"), new FileEntry("mode", "fast")), Losses.NONE));
+                        List.of(new FileEntry("db/port", "5432"), new FileEntry("mode", "fast")),
+                        FileContents.Naming.RELATIVE,
+                        Losses.NONE,
+                        List.of()));
     }
 }

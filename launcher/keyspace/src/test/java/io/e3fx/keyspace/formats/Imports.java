@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.KeyEntry;
+import java.io.ByteArrayInputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Reads a file both as the app and as the command do. */
@@ -27,7 +29,7 @@ final class Imports {
         }
         KeyNaming naming = new KeyNaming(false, separator);
         Bytes prefix = naming.prefix(directory);
-        FileContents contents = KeyFiles.read(file, separator);
+        FileContents contents = KeyFiles.read(ImportSource.of(file), separator, ReadOptions.DEFAULT);
         SourceDirectory source = SourceDirectory.of(contents, contents.entries(), prefix, separator, options);
         Map<Bytes, Bytes> app = new TreeMap<>();
         add(
@@ -41,5 +43,13 @@ final class Imports {
 
     private static void add(List<KeyEntry> entries, Map<Bytes, Bytes> keys) {
         entries.forEach(entry -> keys.put(entry.key().bytes(), entry.value().orElseThrow()));
+    }
+
+    /** Reads a file with this name and content. */
+    static FileContents read(String fileName, byte[] bytes, char separator) throws InvalidFileException {
+        EntryCollector entries = new EntryCollector(Optional.empty(), ReadOptions.DEFAULT);
+        ImportSource.OnDisk file = new ImportSource.OnDisk(Path.of(fileName), Optional.empty());
+        KeyFiles.read(file, () -> new ByteArrayInputStream(bytes), separator, entries);
+        return entries.contents();
     }
 }

@@ -30,13 +30,13 @@ class KeyFilesTest {
     private static final String TABLE = "key,value,ttl\ncity,Zürich,\nport,0123,60\n";
 
     private static FileContents read(String name, String text) throws InvalidFileException {
-        return KeyFiles.read(name, text.getBytes(StandardCharsets.UTF_8), '/');
+        return Imports.read(name, text.getBytes(StandardCharsets.UTF_8), '/');
     }
 
     /** Asserts that the file is rejected with the given fault and leading message arguments. */
     private static void assertRejected(String name, byte[] bytes, Fault fault, Object... facts) {
         assertThatExceptionOfType(InvalidFileException.class)
-                .isThrownBy(() -> KeyFiles.read(name, bytes, '/'))
+                .isThrownBy(() -> Imports.read(name, bytes, '/'))
                 .satisfies(rejected -> {
                     assertThat(rejected.fault()).isEqualTo(fault);
                     assertThat(Arrays.copyOf(rejected.arguments(), facts.length))
@@ -52,7 +52,7 @@ class KeyFilesTest {
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void readsEachUnicodeEncoding(String charset) throws Exception {
         for (String text : List.of(TABLE, "\uFEFF" + TABLE, TABLE.replace("\n", "\r\n"))) {
-            FileContents read = KeyFiles.read("t.txt", text.getBytes(Charset.forName(charset)), '/');
+            FileContents read = Imports.read("t.txt", text.getBytes(Charset.forName(charset)), '/');
             assertThat(read.entries())
                     .containsExactly(
                             new FileEntry("city", "Zürich"),
@@ -437,7 +437,7 @@ class KeyFilesTest {
         Files.writeString(Files.createDirectory(folder.resolve(".git")).resolve("HEAD"), "ref");
         Files.writeString(Files.createDirectory(folder.resolve("d")).resolve(".DS_Store"), "");
         Files.writeString(folder.resolve(".gitignore"), "\uFEFFx\r\n");
-        FileContents read = KeyFiles.read(folder, '/');
+        FileContents read = KeyFiles.read(ImportSource.of(folder), '/', ReadOptions.DEFAULT);
         assertThat(read.entries()).containsExactly(new FileEntry(".gitignore", "\uFEFFx\r\n"));
         assertThat(read.losses().names()).isEqualTo(Map.of(Loss.METADATA, List.of(".git", "d/.DS_Store")));
     }
@@ -448,7 +448,9 @@ class KeyFilesTest {
         try (Export export = Exports.of(deep, FileFormat.FOLDER)) {
             export.write(home.resolve("keys"), _ -> {});
         }
-        assertThat(KeyFiles.read(home.resolve("keys"), '/').entries()).isEqualTo(deep);
+        assertThat(KeyFiles.read(ImportSource.of(home.resolve("keys")), '/', ReadOptions.DEFAULT)
+                        .entries())
+                .isEqualTo(deep);
     }
 
     @Test

@@ -102,7 +102,7 @@ class KeyNamingTest {
     }
 
     private static Map<Loss, List<String>> warnings(Path file, String directory) throws Exception {
-        try (SpooledFile keys = new SpooledFile(file, directory, '/')) {
+        try (SpooledFile keys = new SpooledFile(file, directory, '/', ReadOptions.DEFAULT)) {
             return keys.losses().names();
         }
     }

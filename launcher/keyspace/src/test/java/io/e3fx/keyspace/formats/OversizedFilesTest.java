@@ -20,7 +20,8 @@ class OversizedFilesTest {
     private Path folder;
 
     private long count(String name, String text) throws Exception {
-        try (SpooledFile keys = new SpooledFile(Files.writeString(folder.resolve(name), text))) {
+        try (SpooledFile keys =
+                new SpooledFile(Files.writeString(folder.resolve(name), text), "", '/', ReadOptions.DEFAULT)) {
             return keys.keyCount();
         }
     }
@@ -63,7 +64,8 @@ class OversizedFilesTest {
     void rejectsWhatExpandsFarBeyondItsFile() throws Exception {
         Path aliases = Files.writeString(
                 folder.resolve("x.yaml"), "a: &a " + "x".repeat(1 << 20) + "\nb: [" + "*a,".repeat(100) + "]");
-        assertThatThrownBy(() -> KeyFiles.read(aliases, '/')).hasMessage("TOTAL_TOO_LARGE");
+        assertThatThrownBy(() -> KeyFiles.read(ImportSource.of(aliases), '/', ReadOptions.DEFAULT))
+                .hasMessage("TOTAL_TOO_LARGE");
         assertThatThrownBy(() -> count("x.json", "{\"" + "x".repeat(1 << 16) + "\":[" + "null,".repeat(9000) + "1]}"))
                 .hasMessage("TOTAL_TOO_LARGE");
         assertThatThrownBy(() -> count("x.yaml", "a: &a [" + "~,".repeat(200_001) + "]"))
@@ -80,7 +82,8 @@ class OversizedFilesTest {
     @Test
     void rejectsKeyThatIsTooDeepToPreview() throws Exception {
         Path file = Files.writeString(folder.resolve("x.env"), "a/".repeat(100_000) + "a=1");
-        assertThatThrownBy(() -> KeyFiles.read(file, '/')).hasMessage("LONG_PATHS");
+        assertThatThrownBy(() -> KeyFiles.read(ImportSource.of(file), '/', ReadOptions.DEFAULT))
+                .hasMessage("LONG_PATHS");
     }
 
     @Test

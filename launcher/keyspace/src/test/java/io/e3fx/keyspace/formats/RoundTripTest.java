@@ -202,7 +202,7 @@ class RoundTripTest {
             export.write(out, () -> false, _ -> {});
             String text = out.toString();
             FileContents read =
-                    KeyFiles.read("x." + format.extension(), text.getBytes(StandardCharsets.UTF_8), separator(seed));
+                    Imports.read("x." + format.extension(), text.getBytes(StandardCharsets.UTF_8), separator(seed));
             assertThat(sorted(read.entries()))
                     .as("seed %d: %s", seed, text)
                     .isEqualTo(sorted(withTtls(fitted.entries(), format)));
@@ -259,7 +259,8 @@ class RoundTripTest {
                                     .split("/", -1))
                             .doesNotContain("", ".", ".."));
             export.write(folder, _ -> {});
-            assertThat(sorted(KeyFiles.read(folder, separator(seed)).entries()))
+            assertThat(sorted(KeyFiles.read(ImportSource.of(folder), separator(seed), ReadOptions.DEFAULT)
+                            .entries()))
                     .as("seed %d", seed)
                     .isEqualTo(sorted(withTtls(fitted.entries(), FileFormat.FOLDER)));
             assertOnlyReportedLosses(entries, fitted, FileFormat.FOLDER, seed);

@@ -53,12 +53,12 @@ class SpooledFileTest {
             })
     void streamedYamlHasTheSameKeysAsYamlReadInMemory(String text) throws Exception {
         Path file = Files.writeString(folder.resolve("x.yaml"), text);
-        FileContents expected = KeyFiles.read(file, '/');
+        FileContents expected = KeyFiles.read(ImportSource.of(file), '/', ReadOptions.DEFAULT);
         assertThat(read(file, ""))
                 .containsExactlyInAnyOrderElementsOf(expected.entries().stream()
                         .map(entry -> new FileEntry(entry.name(), entry.value(), entry.ttl()))
                         .toList());
-        try (SpooledFile keys = new SpooledFile(file)) {
+        try (SpooledFile keys = new SpooledFile(file, "", '/', ReadOptions.DEFAULT)) {
             assertThat(keys.losses()).isEqualTo(expected.losses());
         }
     }
@@ -96,7 +96,7 @@ class SpooledFileTest {
 
     private static List<FileEntry> read(Path file, String prefix) throws InvalidFileException {
         List<FileEntry> entries = new ArrayList<>();
-        try (SpooledFile keys = new SpooledFile(file, prefix, '/')) {
+        try (SpooledFile keys = new SpooledFile(file, prefix, '/', ReadOptions.DEFAULT)) {
             keys.entries(Instant.EPOCH)
                     .forEach(entry -> entries.add(
                             new FileEntry(entry.key().bytes(), entry.value().orElseThrow())));

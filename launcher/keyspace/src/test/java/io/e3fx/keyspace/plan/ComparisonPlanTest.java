@@ -60,7 +60,9 @@ class ComparisonPlanTest {
 
     private Differences ofFile(String name, String text, String directory, Scope scope) throws Exception {
         Path file = Files.writeString(home.resolve(name), text);
-        return planner().compareFile(file, naming(), directory, Plan.Kind.FROM_FILE, scope);
+        return planner()
+                .compareFile(
+                        ImportSource.of(file), ReadOptions.DEFAULT, naming(), directory, Plan.Kind.FROM_FILE, scope);
     }
 
     private static Map<String, Kind> kinds(Differences differences) {
@@ -184,7 +186,14 @@ class ComparisonPlanTest {
     void ttlsOfAFileNeedNoFurtherConsent() throws Exception {
         here.put("/a", "1", Duration.ofSeconds(600));
         Path file = Files.writeString(home.resolve("a.csv"), "key,value,ttl\n/a,1,30\n");
-        Differences found = planner().compareFile(file, naming(), "", Plan.Kind.FROM_FILE_WITH_TTLS, Scope.SOURCE_ONLY);
+        Differences found = planner()
+                .compareFile(
+                        ImportSource.of(file),
+                        ReadOptions.DEFAULT,
+                        naming(),
+                        "",
+                        Plan.Kind.FROM_FILE_WITH_TTLS,
+                        Scope.SOURCE_ONLY);
         assertThat(run(found.planWithout(found.optionalRows())).doneCount()).isOne();
     }
 
@@ -317,7 +326,14 @@ class ComparisonPlanTest {
     @Test
     void v3KeyMayAlsoBeDirectory() throws Exception {
         Path file = Files.writeString(home.resolve("a.json"), "{\"d\":\"3\",\"d/e\":\"4\"}");
-        Differences result = planner().compareFile(file, naming(), "", Plan.Kind.FROM_FILE, Scope.SOURCE_ONLY);
+        Differences result = planner()
+                .compareFile(
+                        ImportSource.of(file),
+                        ReadOptions.DEFAULT,
+                        naming(),
+                        "",
+                        Plan.Kind.FROM_FILE,
+                        Scope.SOURCE_ONLY);
         List<KeyEntry> wanted =
                 result.list().stream().map(one -> one.wanted().orElseThrow()).toList();
         assertThat(wanted)

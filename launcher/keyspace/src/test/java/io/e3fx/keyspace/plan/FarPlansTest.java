@@ -3,8 +3,10 @@ package io.e3fx.keyspace.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
@@ -13,6 +15,8 @@ import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.DeleteCounter;
+import io.e3fx.keyspace.tree.DeletePreview;
+import io.e3fx.keyspace.tree.ShownRevisions;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TtlRun;
@@ -97,8 +101,7 @@ class FarPlansTest {
                         keys, journal, JournalLimits.defaults(), kit.clock(), _ -> {}, new OwnWrites())
                 .asOneEntry(new TaskLabel(TaskLabel.Activity.DELETE, "/s"));
 
-        assertThat(within(15, () -> DeleteCounter.count(journaled, deletes)))
-                .isEqualTo(new DeleteCount.Exact(KEYS, 0, true));
+        assertThat(within(15, () -> count(journaled, deletes))).isEqualTo(new DeleteCount.Exact(KEYS, 0, true));
         TaskReport deleted =
                 run(75, new PlanRun(TreePlanner.destination(journaled), Plan.deleting(deletes), LIMITS, kit.clock()));
         assertThat(deleted.applied()).isEqualTo(KeyTally.of(KeyTally.Effect.DELETE, KEYS));
@@ -112,7 +115,8 @@ class FarPlansTest {
     void removingTtlsReadsKeysInBatchesAndStillRecognizesDirectories() {
         List<TreePath> paths = new ArrayList<>(
                 directories.stream().map(directory -> directory.child("k")).toList());
-        Job remove = new TtlRun(keys, paths, new TtlRun.Change.Remove(), TtlRun.Notice.QUIET, LIMITS, kit.clock());
+        Job remove = new TtlRun(
+                keys, paths, ShownRevisions.NONE, new TtlRun.Change.Remove(), TtlRun.Notice.QUIET, LIMITS, kit.clock());
 
         assertThat(run(14, remove).doneCount()).isEqualTo(KEYS);
         assertNoTtlWasRead();
@@ -146,5 +150,11 @@ class FarPlansTest {
             assertThat(kit.clock().since(startNanos).dividedBy(ROUND_TRIP)).isLessThanOrEqualTo(maxRoundTrips);
             return result;
         });
+    }
+
+    private static DeleteCount count(KeyAccess keys, List<Write> deletes) throws EtcdException, InterruptedException {
+        try (DeletePreview preview = DeleteCounter.preview(keys, deletes, _ -> {})) {
+            return preview.count();
+        }
     }
 }

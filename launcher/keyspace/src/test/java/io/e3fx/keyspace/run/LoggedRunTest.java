@@ -20,6 +20,7 @@ import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.DeleteCounter;
 import io.e3fx.keyspace.tree.DeletePreview;
+import io.e3fx.keyspace.tree.ShownRevisions;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TtlRun;
@@ -127,6 +128,7 @@ class LoggedRunTest {
         TaskReport report = run(new TtlRun(
                 keys,
                 List.of(TreePath.of("/large")),
+                ShownRevisions.NONE,
                 new TtlRun.Change.To(Duration.ofMinutes(1)),
                 TtlRun.Notice.QUIET,
                 LIMITS,
@@ -231,7 +233,13 @@ class LoggedRunTest {
         paths.forEach(path -> keys.cluster().put(path.toString(), "", lease));
 
         run(new TtlRun(
-                keys, paths, new TtlRun.Change.To(Duration.ofHours(2)), TtlRun.Notice.QUIET, LIMITS, kit.clock()));
+                keys,
+                paths,
+                ShownRevisions.NONE,
+                new TtlRun.Change.To(Duration.ofHours(2)),
+                TtlRun.Notice.QUIET,
+                LIMITS,
+                kit.clock()));
 
         assertThat(keys.cluster().entry("/x").orElseThrow().lease())
                 .isNotIn(0L, lease)

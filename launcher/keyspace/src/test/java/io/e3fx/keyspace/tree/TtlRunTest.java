@@ -127,6 +127,7 @@ class TtlRunTest {
                 .call(() -> new TtlRun(
                                 keys,
                                 Stream.of(paths).map(TreePath::of).toList(),
+                                ShownRevisions.NONE,
                                 change,
                                 notice,
                                 OperationLimits.defaults(),

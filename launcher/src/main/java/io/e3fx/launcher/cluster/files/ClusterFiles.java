@@ -291,13 +291,14 @@ public final class ClusterFiles {
         try {
             List<String> lines = Files.readAllLines(owner);
             if (lines.size() >= 2) {
-                List<Endpoint> endpoints = Endpoint.parseList(lines.get(1));
+                // This throws if the line is incomplete.
+                var _ = Endpoint.parseList(lines.get(1));
                 return new ClusterInUseException(
-                        ClusterRejection.of(ClusterRejection.Reason.IN_USE, lines.getFirst(), lines.get(1)), endpoints);
+                        ClusterRejection.of(ClusterRejection.Reason.IN_USE, lines.getFirst(), lines.get(1)));
             }
         } catch (IOException | IllegalArgumentException _) {
             // An owner that has just started has not written the file yet.
         }
-        return new ClusterInUseException(ClusterRejection.of(ClusterRejection.Reason.BEING_STARTED), List.of());
+        return new ClusterInUseException(ClusterRejection.of(ClusterRejection.Reason.BEING_STARTED));
     }
 }

@@ -37,10 +37,6 @@ public record ClusterLayout(
         this(folder, members, settings, List.of(), List.of());
     }
 
-    public ClusterLayout(Path folder, List<MemberLayout> members) {
-        this(folder, members, ClusterSettings.NONE);
-    }
-
     /**
      * Returns the layout of the record, corrected by the member list in the data directories. That list decides who is a
      * member and who votes, except for a member whose change e3fx has not finished.

@@ -127,10 +127,6 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
         this(members, basePort, ClusterSettings.NONE);
     }
 
-    public ClusterRecord(List<Entry> members) {
-        this(members, OptionalInt.empty());
-    }
-
     /** Returns the record of a new cluster with the given initial members. */
     public static ClusterRecord bootstrap(Map<String, MemberPorts> ports) {
         return bootstrap(ports, OptionalInt.empty());

@@ -29,11 +29,6 @@ public record LocalAccess(
 
     private static final String ROOT = "root";
 
-    /** Creates the access to a cluster that has no additional names or address. */
-    public LocalAccess(Path folder, Security security) {
-        this(folder, security, Optional.empty(), Optional.empty());
-    }
-
     static LocalAccess of(Path folder, ClusterSettings settings) {
         return new LocalAccess(folder, settings.security(), settings.hostWhitelist(), settings.listen());
     }

@@ -22,11 +22,6 @@ public record MemberLayout(
         LEARNER
     }
 
-    /** Creates a member without TLS or auth. */
-    public MemberLayout(String name, MemberPorts ports, Origin origin, Path dataDirectory, Path logFile) {
-        this(name, ports, origin, dataDirectory, logFile, new LocalAccess(logFile.resolveSibling(""), Security.NONE));
-    }
-
     public boolean isLearner() {
         return origin == Origin.LEARNER;
     }

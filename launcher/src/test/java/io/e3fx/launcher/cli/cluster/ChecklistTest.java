@@ -6,9 +6,12 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
+import io.e3fx.launcher.cluster.spec.Security;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -25,12 +28,19 @@ class ChecklistTest {
 
     @BeforeEach
     void begin() {
-        checklist.begin(new ClusterLayout(Path.of("demo"), List.of(member("etcd1", 1), member("etcd2", 3))));
+        checklist.begin(new ClusterLayout(
+                Path.of("demo"), List.of(member("etcd1", 1), member("etcd2", 3)), ClusterSettings.NONE));
     }
 
     private static MemberLayout member(String name, int port) {
         return new MemberLayout(
-                name, new MemberPorts(port, port + 1), Origin.INITIAL, Path.of(name + ".etcd"), Path.of(name + ".log"));
+                name,
+                new MemberPorts(port, port + 1),
+                Origin.INITIAL,
+                Path.of(name + ".etcd"),
+                Path.of(name + ".log"),
+                new LocalAccess(
+                        Path.of(name + ".log").resolveSibling(""), Security.NONE, Optional.empty(), Optional.empty()));
     }
 
     @Test

@@ -6,9 +6,12 @@ import io.e3fx.launcher.cli.eject.Ejection.Format;
 import io.e3fx.launcher.cluster.NodeCommand;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
+import io.e3fx.launcher.cluster.spec.Security;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +41,15 @@ class EjectionTest {
                         new MemberPorts(2379 + 10 * i, 2380 + 10 * i),
                         Origin.INITIAL,
                         folder.resolve(names[i] + ".etcd"),
-                        folder.resolve(names[i] + ".log")))
+                        folder.resolve(names[i] + ".log"),
+                        new LocalAccess(
+                                folder.resolve(names[i] + ".log").resolveSibling(""),
+                                Security.NONE,
+                                Optional.empty(),
+                                Optional.empty())))
                 .toList();
-        return new Ejection(new ClusterLayout(folder, members), members, RUNTIME, Optional.of("1000:100"));
+        return new Ejection(
+                new ClusterLayout(folder, members, ClusterSettings.NONE), members, RUNTIME, Optional.of("1000:100"));
     }
 
     /** Returns the command line with which e3fx itself starts the member. */

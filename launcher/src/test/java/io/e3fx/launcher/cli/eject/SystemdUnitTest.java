@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.launcher.cluster.AwkwardFolder;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
+import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
+import io.e3fx.launcher.cluster.spec.Security;
 import io.e3fx.testkit.ExternalProgram;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,9 +40,14 @@ class SystemdUnitTest {
                 new MemberPorts(2379, 2380),
                 MemberLayout.Origin.INITIAL,
                 folder.resolve("etcd1.etcd"),
-                folder.resolve("etcd1.log"));
+                folder.resolve("etcd1.log"),
+                new LocalAccess(
+                        folder.resolve("etcd1.log").resolveSibling(""),
+                        Security.NONE,
+                        Optional.empty(),
+                        Optional.empty()));
         Ejection ejection = new Ejection(
-                new ClusterLayout(folder, List.of(member)),
+                new ClusterLayout(folder, List.of(member), ClusterSettings.NONE),
                 List.of(member),
                 new NodeRuntime(jdk, folder.resolve("node-1.jar"), Optional.empty()),
                 Optional.empty());

@@ -11,6 +11,7 @@ import io.e3fx.launcher.cluster.process.ProcessIdentity;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
+import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
@@ -37,9 +38,11 @@ class ClusterFilesTest {
     private Path folder;
 
     private ClusterFiles files;
-    private static final ClusterRecord TWO = new ClusterRecord(List.of(
-            new ClusterRecord.Entry("etcd2", new MemberPorts(2379, 2380), Origin.INITIAL),
-            new ClusterRecord.Entry("etcd1", new MemberPorts(22379, 22390), Origin.JOINED)));
+    private static final ClusterRecord TWO = new ClusterRecord(
+            List.of(
+                    new ClusterRecord.Entry("etcd2", new MemberPorts(2379, 2380), Origin.INITIAL),
+                    new ClusterRecord.Entry("etcd1", new MemberPorts(22379, 22390), Origin.JOINED)),
+            OptionalInt.empty());
 
     @BeforeEach
     void openFolder() {
@@ -160,7 +163,8 @@ class ClusterFilesTest {
         MemberPorts ports = new MemberPorts(2389, 2380);
         ClusterFiles shifted = new ClusterFiles(Files.createDirectory(folder.resolve("demo")));
         shifted.save(new ClusterRecord(
-                List.of(new ClusterRecord.Entry("etcd1", ports, 2379, Origin.INITIAL, Optional.empty()))));
+                List.of(new ClusterRecord.Entry("etcd1", ports, 2379, Origin.INITIAL, Optional.empty())),
+                OptionalInt.empty()));
 
         new KnownCluster(shifted.folder()).configure(Optional.empty(), List.of(), 2389, ClusterSpec.ANY);
 
@@ -181,7 +185,7 @@ class ClusterFilesTest {
     void persistsSettingsAndPreferredClientPort() throws Exception {
         ClusterRecord.Entry displaced =
                 new ClusterRecord.Entry("etcd1", new MemberPorts(4011, 4002), 4001, Origin.INITIAL, Optional.empty());
-        ClusterRecord cluster = new ClusterRecord(List.of(displaced))
+        ClusterRecord cluster = new ClusterRecord(List.of(displaced), OptionalInt.empty())
                 .with(new ClusterSettings(
                         Optional.of("t"),
                         Optional.of("kv.test"),
@@ -254,11 +258,12 @@ class ClusterFilesTest {
                 .hasMessage("this cluster is already running (process "
                         + ProcessHandle.current().pid()
                         + "): use it at http://127.0.0.1:2379,http://127.0.0.1:22379, or stop it from that process");
-        assertThat(inUse.endpoints()).hasToString("[http://127.0.0.1:2379, http://127.0.0.1:22379]");
     }
 
     @Test
     void reportsClusterInUseBeforeOwnerFileIsWritten() {
-        assertThat(files.inUse().endpoints()).isEmpty();
+        assertThat(files.inUse())
+                .hasMessage(
+                        new ClusterException(ClusterRejection.of(ClusterRejection.Reason.BEING_STARTED)).getMessage());
     }
 }

@@ -41,7 +41,7 @@ class ClusterSecretsTest {
     private final ClusterSecrets secrets;
 
     ClusterSecretsTest(@TempDir Path folder) throws IOException {
-        access = new LocalAccess(folder, new Security(true, true));
+        access = new LocalAccess(folder, new Security(true, true), Optional.empty(), Optional.empty());
         secrets = new ClusterSecrets(access);
         secrets.prepare(NOW);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientLimits;
+import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.AwkwardFolder;
@@ -117,7 +118,8 @@ class OwnershipIT {
     void pausedMemberDoesNotRespondUntilResumed() throws Exception {
         MemberLayout member = cluster.layout().member("etcd1");
         ClientLimits impatient = ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(1));
-        try (V2Client client = new V2Client(List.of(member.endpoint()), impatient)) {
+        try (V2Client client = new V2Client(
+                List.of(member.endpoint()), ClientOptions.defaults().withLimits(impatient))) {
             cluster.commandReceiver().executeCommand(new ClusterCommand.Pause("etcd1"));
             assertThat(cluster.status("etcd1")).isInstanceOf(ProcessState.Paused.class);
             assertThatThrownBy(() -> client.get("/")).isInstanceOf(EtcdException.class);

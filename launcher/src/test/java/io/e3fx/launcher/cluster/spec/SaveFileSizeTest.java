@@ -12,7 +12,7 @@ import io.e3fx.node.v2.Bytes;
 import io.e3fx.node.v2.Content;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
-import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v2.TextList;
 import io.e3fx.node.v2.TreeNode;
 import io.e3fx.node.v2.V2AuthChange;
@@ -80,7 +80,7 @@ class SaveFileSizeTest {
     }
 
     private static Command.V2Write set(String key, Content content, Expiry expiry) {
-        return new Command.V2Write(new KeyCommand.Set(KeyPath.of(key), content, expiry), NOW);
+        return new Command.V2Write(new KeyCommand.Set(KeyPaths.of(key), content, expiry), NOW);
     }
 
     private static long countKeys(TreeNode node) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.v2.Bytes;
 import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,7 +83,7 @@ final class JsonBytesTest {
 
     @Test
     void keysBeginWithASlash() {
-        assertThat(written(new JsonBytes(1).key(KeyPath.of("/a<b/c")))).isEqualTo("\"/a\\u003cb/c\"");
+        assertThat(written(new JsonBytes(1).key(KeyPaths.of("/a<b/c")))).isEqualTo("\"/a\\u003cb/c\"");
         assertThat(written(new JsonBytes(1).key(KeyPath.ROOT))).isEqualTo("\"/\"");
     }
 

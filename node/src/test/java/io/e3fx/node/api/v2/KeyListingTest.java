@@ -8,6 +8,7 @@ import io.e3fx.node.v2.Content;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyChange;
 import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v2.Lookup;
 import io.e3fx.node.v2.V2Store;
 import java.time.Instant;
@@ -60,8 +61,8 @@ final class KeyListingTest {
     @Test
     void showsRemainingTtlOnlyIfPositive() {
         apply(store.set(
-                KeyPath.of("/a"), new Content.Value(Bytes.of("1")), Expiry.after(10, NOW.minusMillis(9500)), NOW));
-        apply(store.set(KeyPath.of("/b"), new Content.Folder(), Expiry.after(0, NOW), NOW));
+                KeyPaths.of("/a"), new Content.Value(Bytes.of("1")), Expiry.after(10, NOW.minusMillis(9500)), NOW));
+        apply(store.set(KeyPaths.of("/b"), new Content.Folder(), Expiry.after(0, NOW), NOW));
 
         assertThat(get("/a", false)).contains("\"expiration\":\"2026-01-01T00:00:00.5Z\",\"ttl\":1,\"modified");
         assertThat(get("/b", false)).contains("\"dir\":true,\"expiration\":\"2026-01-01T00:00:00Z\",\"modified");
@@ -104,7 +105,7 @@ final class KeyListingTest {
     }
 
     private void set(String key, String value) {
-        apply(store.set(KeyPath.of(key), new Content.Value(Bytes.of(value)), Expiry.NEVER, NOW));
+        apply(store.set(KeyPaths.of(key), new Content.Value(Bytes.of(value)), Expiry.NEVER, NOW));
     }
 
     private void apply(KeyChange change) {
@@ -112,7 +113,7 @@ final class KeyListingTest {
     }
 
     private String get(String key, boolean recursive) {
-        KeyPath path = KeyPath.of(key);
+        KeyPath path = KeyPaths.of(key);
         Lookup.Found found = (Lookup.Found) store.get(path);
         JsonBytes json = new JsonBytes(16);
         assertThat(new KeyListing(path, found.node(), recursive, NOW).writeTo(json, 1 << 30))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.node.api.http.RequestTarget;
 import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import org.junit.jupiter.api.Test;
 
 final class KeysEndpointTest {
@@ -11,8 +12,8 @@ final class KeysEndpointTest {
     void decodesPathIntoArbitraryKeyBytes() {
         assertThat(key("/v2/keys")).isEqualTo(KeyPath.ROOT);
         assertThat(key("/v2/keys/")).isEqualTo(KeyPath.ROOT);
-        assertThat(key("/v2/keys/x%2Fy/?a#b")).isEqualTo(KeyPath.of("/x/y"));
-        assertThat(key("/v2/keys/\u00fc+%C3%BC")).isEqualTo(KeyPath.of("/\u00fc+\u00fc"));
+        assertThat(key("/v2/keys/x%2Fy/?a#b")).isEqualTo(KeyPaths.of("/x/y"));
+        assertThat(key("/v2/keys/\u00fc+%C3%BC")).isEqualTo(KeyPaths.of("/\u00fc+\u00fc"));
         assertThat(key("/v2/keys/%FF%00")).isEqualTo(KeyPath.parse(new byte[] {'/', (byte) 0xff, 0}));
     }
 

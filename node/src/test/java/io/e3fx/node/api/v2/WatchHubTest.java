@@ -16,7 +16,7 @@ import io.e3fx.node.v2.Deletion;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyChange;
 import io.e3fx.node.v2.KeyCommand;
-import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v2.StoreError;
 import io.e3fx.node.v2.V2ErrorCode;
 import io.e3fx.node.v2.V2Event;
@@ -147,7 +147,7 @@ final class WatchHubTest {
         V2Watcher watcher = waiting("/a", WatchScope.Depth.NODE, 0, Span.STREAM);
 
         apply(new Command.V2Write(
-                new KeyCommand.Update(KeyPath.of("/a"), new Content.Same(), Expiry.after(9, NOW)), NOW));
+                new KeyCommand.Update(KeyPaths.of("/a"), new Content.Same(), Expiry.after(9, NOW)), NOW));
 
         assertThat(received(watcher)).isEmpty();
         assertThat(wakeUps).hasValue(0);
@@ -325,7 +325,7 @@ final class WatchHubTest {
     private String nextOf(String key, long waitIndex) throws InterruptedException {
         CountDownLatch woken = new CountDownLatch(1);
         WatchRegistration registration = hub.register(
-                new WatchScope(KeyPath.of(key), WatchScope.Depth.NODE), waitIndex, Span.ONCE, woken::countDown);
+                new WatchScope(KeyPaths.of(key), WatchScope.Depth.NODE), waitIndex, Span.ONCE, woken::countDown);
         if (registration instanceof WatchRegistration.Found found) {
             return describe(found.event());
         }
@@ -390,7 +390,7 @@ final class WatchHubTest {
     }
 
     private WatchRegistration register(String key, WatchScope.Depth depth, long waitIndex, Span span) {
-        return hub.register(new WatchScope(KeyPath.of(key), depth), waitIndex, span, wakeUps::incrementAndGet);
+        return hub.register(new WatchScope(KeyPaths.of(key), depth), waitIndex, span, wakeUps::incrementAndGet);
     }
 
     private V2Watcher waiting(String key, WatchScope.Depth depth, long waitIndex, Span span) {
@@ -399,7 +399,7 @@ final class WatchHubTest {
 
     private void set(String key, String value) {
         Content content = new Content.Value(Bytes.of(value));
-        apply(new Command.V2Write(new KeyCommand.Set(KeyPath.of(key), content, Expiry.NEVER), NOW));
+        apply(new Command.V2Write(new KeyCommand.Set(KeyPaths.of(key), content, Expiry.NEVER), NOW));
     }
 
     /** Sets several keys in one log entry. */
@@ -408,7 +408,7 @@ final class WatchHubTest {
         for (int i = 0; i < keys; i++) {
             Content content = new Content.Value(Bytes.of("x"));
             State.Transition<?> transition = state.apply(
-                    new Command.V2Write(new KeyCommand.Set(KeyPath.of("/k" + i), content, Expiry.NEVER), NOW));
+                    new Command.V2Write(new KeyCommand.Set(KeyPaths.of("/k" + i), content, Expiry.NEVER), NOW));
             state = transition.next();
             changes.addAll(transition.applied());
         }
@@ -416,7 +416,7 @@ final class WatchHubTest {
     }
 
     private void delete(String key, Deletion deletion) {
-        apply(new Command.V2Write(new KeyCommand.Delete(KeyPath.of(key), deletion), NOW));
+        apply(new Command.V2Write(new KeyCommand.Delete(KeyPaths.of(key), deletion), NOW));
     }
 
     private void apply(Command<?> command) {

@@ -42,7 +42,7 @@ final class V3Server implements AutoCloseable {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         server = new ApiServer(
                 new ApiSettings(
-                        List.of(new ApiSettings.Listener(address, Optional.empty())),
+                        List.of(new ApiSettings.Listener(address, Optional.empty(), ApiSettings.Protocols.ALL, false)),
                         List.of(),
                         ApiSettings.Access.DEFAULT),
                 ApiLimits.DEFAULT,

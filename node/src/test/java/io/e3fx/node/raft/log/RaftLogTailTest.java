@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.raft.RaftCluster;
-import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v2.Lookup;
 import io.e3fx.node.v2.V2Store;
 import java.io.IOException;
@@ -50,7 +50,7 @@ class RaftLogTailTest {
             assertThat(endOf(file)).isEqualTo(end);
             cluster.start(id);
             cluster.set(id, "/after", "1");
-            assertThat(stored(cluster, id).get(KeyPath.of("/k9"))).isInstanceOf(Lookup.Found.class);
+            assertThat(stored(cluster, id).get(KeyPaths.of("/k9"))).isInstanceOf(Lookup.Found.class);
             assertThat(cluster.failures).isEmpty();
         }
     }
@@ -87,7 +87,7 @@ class RaftLogTailTest {
             put(openFile(), endOf(openFile()), RECORD_OF_100, RECORD_OF_100.length);
             cluster.start(id);
             cluster.set(id, "/after", "1");
-            assertThat(stored(cluster, id).get(KeyPath.of("/k0"))).isInstanceOf(Lookup.Found.class);
+            assertThat(stored(cluster, id).get(KeyPaths.of("/k0"))).isInstanceOf(Lookup.Found.class);
         }
     }
 
@@ -143,8 +143,8 @@ class RaftLogTailTest {
             cluster.start(id);
             cluster.set(id, "/after", "1");
 
-            assertThat(stored(cluster, id).get(KeyPath.of("/k9"))).isInstanceOf(Lookup.Found.class);
-            assertThat(stored(cluster, id).get(KeyPath.of("/long"))).isInstanceOf(Lookup.Missing.class);
+            assertThat(stored(cluster, id).get(KeyPaths.of("/k9"))).isInstanceOf(Lookup.Found.class);
+            assertThat(stored(cluster, id).get(KeyPaths.of("/long"))).isInstanceOf(Lookup.Missing.class);
         }
     }
 

@@ -22,7 +22,7 @@ import io.e3fx.node.v2.Content;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
 import io.e3fx.node.v2.KeyOutcome;
-import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v2.Lookup;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -202,13 +202,13 @@ class PeerCallHandlerTest {
     private void assertUntouched() throws Exception {
         assertThat(holds("/w")).isFalse();
         Applied applied = cluster.set(id, "/after", "1").applied();
-        assertThat(applied.state().v2().store().get(KeyPath.of("/before"))).isInstanceOf(Lookup.Found.class);
+        assertThat(applied.state().v2().store().get(KeyPaths.of("/before"))).isInstanceOf(Lookup.Found.class);
         assertThat(cluster.member(id).leadership().leader()).isEqualTo(Optional.of(id));
         assertThat(cluster.failures).isEmpty();
     }
 
     private boolean holds(String key) {
-        return cluster.member(id).applied().state().v2().store().get(KeyPath.of(key)) instanceof Lookup.Found;
+        return cluster.member(id).applied().state().v2().store().get(KeyPaths.of(key)) instanceof Lookup.Found;
     }
 
     private static void assertRejected(CompletableFuture<?> response, String reason) {
@@ -218,7 +218,7 @@ class PeerCallHandlerTest {
 
     private static byte[] batch(long sequence, String key) {
         Command<KeyOutcome> command = new Command.V2Write(
-                new KeyCommand.Set(KeyPath.of(key), new Content.Value(Bytes.of("x")), Expiry.NEVER), RaftCluster.NOW);
+                new KeyCommand.Set(KeyPaths.of(key), new Content.Value(Bytes.of("x")), Expiry.NEVER), RaftCluster.NOW);
         return BatchCodec.encode(new Batch(new Origin(new MemberId(42), 1), sequence, List.of(command)));
     }
 

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
-import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyEntry;
@@ -20,7 +19,6 @@ import io.e3fx.client.v3.range.RangeScan;
 import io.e3fx.client.v3.rpc.Pairs;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
-import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.LeaseKeepAliveRequest;
 import io.e3fx.messages.LeaseKeepAliveResponse;
 import io.e3fx.messages.LeaseLeasesRequest;
@@ -28,7 +26,6 @@ import io.e3fx.messages.LeaseRevokeRequest;
 import io.e3fx.messages.LeaseStatus;
 import io.e3fx.messages.LeaseTimeToLiveRequest;
 import io.e3fx.messages.LeaseTimeToLiveResponse;
-import io.e3fx.messages.RangeRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -121,24 +118,6 @@ public final class V3LeaseAccess implements LeaseAccess {
                         .limit(Lease.MAX_KEYS)
                         .map(Pairs::key)
                         .toList()));
-    }
-
-    @Override
-    public Optional<Lease> ofKey(Key key) throws EtcdException, InterruptedException {
-        // Do not set keys_only: since 3.7, etcd omits the lease from such responses.
-        long id = calls
-                .call(
-                        V3Method.RANGE,
-                        RangeRequest.newBuilder()
-                                .setKey(Pairs.bytes(key.bytes()))
-                                .build())
-                .value()
-                .getKvsList()
-                .stream()
-                .mapToLong(KeyValue::getLease)
-                .findFirst()
-                .orElse(0);
-        return id == 0 ? Optional.empty() : read(id);
     }
 
     @Override

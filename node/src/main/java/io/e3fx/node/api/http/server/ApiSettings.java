@@ -29,16 +29,7 @@ public record ApiSettings(List<Listener> listeners, List<MemberUrl> advertisedCl
      * @param isOfLocalCluster whether the listener checks host names as on loopback, and serves the admin API only at 127.0.0.1
      */
     public record Listener(
-            SocketAddress address, Optional<ServerTls> tls, Protocols protocols, boolean isOfLocalCluster) {
-        public Listener(SocketAddress address, Optional<ServerTls> tls, Protocols protocols) {
-            this(address, tls, protocols, false);
-        }
-
-        /** A listener for all protocols. */
-        public Listener(SocketAddress address, Optional<ServerTls> tls) {
-            this(address, tls, Protocols.ALL);
-        }
-    }
+            SocketAddress address, Optional<ServerTls> tls, Protocols protocols, boolean isOfLocalCluster) {}
 
     public enum Protocols {
         /** HTTP/1.1, and HTTP/2 with gRPC. */

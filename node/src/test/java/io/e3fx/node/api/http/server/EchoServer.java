@@ -41,7 +41,8 @@ public final class EchoServer implements AutoCloseable {
         RequestBody.Bounds json = new RequestBody.Bounds(REQUEST_BYTES, 10 * REQUEST_BYTES);
         RpcLimits rpc = new RpcLimits(
                 REQUEST_BYTES, json, 10_000, ApiLimits.DEFAULT.rpc().framesPerSecond(), resetsPerSecond, keepalive);
-        var listener = new ApiSettings.Listener(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls);
+        var listener = new ApiSettings.Listener(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), tls, ApiSettings.Protocols.ALL, false);
         server = new ApiServer(
                 new ApiSettings(List.of(listener), List.of(), ApiSettings.Access.DEFAULT),
                 new ApiLimits(1 << 20, ApiLimits.DEFAULT.head(), idle, rpc),

@@ -18,6 +18,7 @@ import io.e3fx.keyspace.plan.PlanRun;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.task.WrittenKeys;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.undo.JournaledKeys;
@@ -179,8 +180,8 @@ class BulkBenchmark {
                     LIMITS,
                     InstantSource.system());
             finish(
-                    () -> FxExtension.onFx(
-                            () -> driver.workspace().cluster().tasks().start(label, job, () -> 0, _ -> {})),
+                    () -> FxExtension.onFx(() ->
+                            driver.workspace().cluster().tasks().start(label, 0, job, () -> WrittenKeys.NONE, _ -> {})),
                     driver);
         }
     }

@@ -4,6 +4,7 @@ import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.requests.RequestSender;
 import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.keyspace.request.ApiRequest;
+import io.e3fx.keyspace.task.WrittenKeys;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,11 +47,8 @@ final class RequestLogLine {
             return ChangeResult.of(response);
         }
         if (sender.isJournaled(request)) {
-            long revision = sender.keys().lastRevision();
-            return ChangeResult.of(
-                    revision == 0 ? ChangeResult.Outcome.UNCHANGED : response,
-                    sender.keys().changedKeyCount(),
-                    revision);
+            WrittenKeys written = sender.keys().written();
+            return ChangeResult.of(written.lastRevision() == 0 ? ChangeResult.Outcome.UNCHANGED : response, written);
         }
         boolean isUnread = request instanceof ApiRequest.Unparsed
                 || (request instanceof ApiRequest.V3(GatewayCall call)

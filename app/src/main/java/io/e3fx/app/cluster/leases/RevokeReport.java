@@ -51,7 +51,7 @@ record RevokeReport(List<Revocation> revocations, Texts texts) {
         String others = others();
         String names =
                 others.isEmpty() ? ids(revoked, texts) : texts.join(others, sentence("revoke.revoked", State.REVOKED));
-        return ChangeResult.of(outcome(), keyCount(revoked), 0).naming(names);
+        return ChangeResult.of(outcome()).naming(names);
     }
 
     private Outcome outcome() {

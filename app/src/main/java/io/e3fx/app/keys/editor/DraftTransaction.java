@@ -24,6 +24,7 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.task.WrittenKeys;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -161,16 +162,22 @@ public final class DraftTransaction {
         }
         String names = drafts.stream().map(draft -> draft.key().toString()).collect(Collectors.joining(", "));
         background.change(
-                new ChangeIntent<Map<Key, WriteOutcome>>(
-                        ChangeKind.WRITE,
-                        names,
-                        outcomes -> outcomes.values().stream()
-                                .findAny()
-                                .map(outcome -> ChangeResult.of(outcome, puts.size()))
-                                .orElse(ChangeResult.of(ChangeResult.Outcome.UNKNOWN))),
+                new ChangeIntent<>(ChangeKind.WRITE, names, DraftTransaction::logged),
                 () -> write(access, puts, restored),
                 outcomes -> done.accept(responded(outcomes)),
                 failure -> done.accept(responded(Map.of(puts.getFirst().key(), WriteOutcome.of(failure)))));
+    }
+
+    private static ChangeResult logged(Map<Key, WriteOutcome> outcomes) {
+        ChangeResult any = outcomes.values().stream()
+                .findAny()
+                .map(ChangeResult::of)
+                .orElse(ChangeResult.of(ChangeResult.Outcome.UNKNOWN));
+        return any.keyCount() == 0
+                ? any
+                : ChangeResult.of(
+                        any.outcome(),
+                        WrittenKeys.NONE.plus(any.keys().lastRevision(), List.copyOf(outcomes.keySet())));
     }
 
     /** Returns outcomes of one kind: for all keys if applied, for those in conflict, or else for the first. Blocks. */

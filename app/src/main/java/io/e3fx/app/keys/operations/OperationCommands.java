@@ -237,8 +237,9 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         JournaledKeys keys = access.asOneEntry(label);
         boolean isStarted = tasks.start(
                 label,
+                keys.entryNumber(),
                 monitor -> work.apply(keys.withRetries(monitor::isCancelled)).run(monitor),
-                keys::lastRevision,
+                keys::written,
                 report -> {
                     if (label.activity() == Activity.MOVE) {
                         changes.setMoving(false);

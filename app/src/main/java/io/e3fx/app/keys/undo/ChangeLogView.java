@@ -69,7 +69,7 @@ final class ChangeLogView extends BorderPane {
                 .column("time", 175, change -> time(change, TIME))
                 .column("user", 90, LoggedChange::user)
                 .column("action", 170, this::action)
-                .keyColumn("subject", 240, LoggedChange::subject)
+                .keyColumn("subject", 240, this::subject)
                 .column("count", 70, change -> change.keyCount() == 0 ? "" : Texts.number(change.keyCount()))
                 .column("outcome", 125, this::outcome)
                 .column("revision", 100, change -> change.revision() == 0 ? "" : Texts.number(change.revision()));
@@ -129,7 +129,7 @@ final class ChangeLogView extends BorderPane {
                         time(change, COPIED_TIME),
                         change.user(),
                         action(change),
-                        change.subject(),
+                        subject(change),
                         needsCount ? ui.text("keys", change.keyCount()) : "",
                         outcome(change),
                         change.revision() == 0
@@ -147,6 +147,11 @@ final class ChangeLogView extends BorderPane {
         String action = ui.text("kind." + change.kind());
         boolean mayCoverBoth = page.cluster().localCluster().isPresent() && IN_BOTH_APIS.contains(change.kind());
         return change.isV2() && !mayCoverBoth ? ui.text("inV2", action) : action;
+    }
+
+    private String subject(LoggedChange change) {
+        String keys = change.keys().named().stream().map(Object::toString).collect(Collectors.joining(", "));
+        return change.subject() + (change.subject().isEmpty() || keys.isEmpty() ? "" : ": ") + keys;
     }
 
     private String outcome(LoggedChange change) {

@@ -2,6 +2,7 @@ package io.e3fx.app.keys.undo;
 
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeLogId;
 import io.e3fx.app.session.changes.ChangeLogs;
@@ -71,11 +72,13 @@ final class ChangeLogViewModel {
     }
 
     private Consumer<ChangeResult> begin(ChangeKind kind, String subject) {
-        ConnectionSettings access = page.session().access();
+        KeyspaceSession session = page.session();
+        ConnectionSettings access = session.access();
         Instant at = page.context().clock().instant();
         Consumer<LoggedChange> log =
                 logs.begin(id(), () -> mailbox.post(() -> page.host().warn(page.text("changeLog.notSaved"))));
-        return result -> log.accept(LoggedChange.of(at, access, kind, subject, result));
+        return result ->
+                log.accept(LoggedChange.of(at, access, session.etcdClusterId().orElse(""), kind, subject, result));
     }
 
     private ChangeLogId id() {

@@ -7,8 +7,9 @@ import io.e3fx.keyspace.task.TaskReport;
  * A running or finished operation on many keys. Immutable.
  *
  * @param number increases with each task
+ * @param entry the number of the journal entry that it fills; 0 for an undo or redo
  */
-public record Task(long number, TaskLabel label, State state) {
+public record Task(long number, long entry, TaskLabel label, State state) {
 
     public sealed interface State {
         /**
@@ -27,6 +28,6 @@ public record Task(long number, TaskLabel label, State state) {
     }
 
     Task with(State next) {
-        return new Task(number, label, next);
+        return new Task(number, entry, label, next);
     }
 }

@@ -10,12 +10,12 @@ import io.e3fx.keyspace.task.QuotaGuard;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.task.WrittenKeys;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
@@ -59,18 +59,24 @@ public final class TasksViewModel implements AutoCloseable {
     /**
      * Starts a task.
      *
-     * @param lastRevision supplies the last revision that the job has written
+     * @param entry the number of the journal entry that the job fills; 0 for an undo or redo
+     * @param written supplies what the job has written
      * @param whenDone receives the report on the FX thread
      * @return false if the task was not started because too many are running
      */
-    public boolean start(TaskLabel label, Job job, LongSupplier lastRevision, Consumer<? super TaskReport> whenDone) {
+    public boolean start(
+            TaskLabel label,
+            long entry,
+            Job job,
+            Supplier<WrittenKeys> written,
+            Consumer<? super TaskReport> whenDone) {
         if (watchers.size() >= MAX_RUNNING) {
             return false;
         }
         long number = ++lastNumber;
         Watcher watcher = new Watcher(number);
         watchers.put(number, watcher);
-        tasks.addFirst(new Task(number, label, new State.Running(0, 0, false)));
+        tasks.addFirst(new Task(number, entry, label, new State.Running(0, 0, false)));
         runningCount.set(watchers.size());
         Consumer<TaskReport> finish = report -> {
             watchers.remove(number);
@@ -83,11 +89,17 @@ public final class TasksViewModel implements AutoCloseable {
                 new ChangeIntent<TaskReport>(
                         ChangeKind.of(label.activity()),
                         label.subject(),
-                        report -> ChangeResult.of(report, lastRevision.getAsLong())),
+                        report -> logged(label, ChangeResult.ofTask(number, report, written.get()))),
                 () -> job.run(watcher),
                 finish,
                 _ -> finish.accept(TaskReport.UNKNOWN));
         return true;
+    }
+
+    /** The keys alone say neither where they came from, nor what an unfinished task was meant to change. */
+    private static ChangeResult logged(TaskLabel label, ChangeResult result) {
+        boolean needsLabel = label.hasSource() || result.outcome() != ChangeResult.Outcome.APPLIED;
+        return needsLabel ? result.naming(label.subject()) : result;
     }
 
     /** Cancels a task. Steps in flight still complete. */

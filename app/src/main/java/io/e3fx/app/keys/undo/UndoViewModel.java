@@ -8,6 +8,7 @@ import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.run.LogStore;
+import io.e3fx.keyspace.run.Pass;
 import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskLabel;
@@ -190,6 +191,7 @@ public final class UndoViewModel implements AutoCloseable {
         TaskLabel.Activity activity = direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
         startIfItFits(
                 new TaskLabel(activity, entry.label().subject()),
+                0,
                 entry.growth(direction),
                 access -> new UndoRun(access, entry, direction),
                 report -> prompts.showResult(direction, entry, report),
@@ -201,6 +203,7 @@ public final class UndoViewModel implements AutoCloseable {
         if (!isRunning && entry.log().summary().canContinue()) {
             startIfItFits(
                     entry.passLabel(),
+                    entry.summary().pass() == Pass.APPLY ? entry.number() : 0,
                     entry.summary().growth(entry.summary().pass()),
                     access -> access.continuation(entry),
                     whenDone,
@@ -210,24 +213,30 @@ public final class UndoViewModel implements AutoCloseable {
 
     private void startIfItFits(
             TaskLabel label,
+            long filledEntry,
             Growth growth,
             Function<JournaledKeys, Job> work,
             Consumer<TaskReport> whenDone,
             Prompts prompts) {
         prompts.checkSpace(
                 growth,
-                () -> start(label, work, whenDone, prompts),
-                () -> start(label, work.andThen(Job::ignoringQuota), whenDone, prompts));
+                () -> start(label, filledEntry, work, whenDone, prompts),
+                () -> start(label, filledEntry, work.andThen(Job::ignoringQuota), whenDone, prompts));
     }
 
     private void start(
-            TaskLabel label, Function<JournaledKeys, Job> work, Consumer<TaskReport> whenDone, Prompts prompts) {
+            TaskLabel label,
+            long filledEntry,
+            Function<JournaledKeys, Job> work,
+            Consumer<TaskReport> whenDone,
+            Prompts prompts) {
         isRunning = true;
-        JournaledKeys tracked = keys.withOwnLastRevision();
+        JournaledKeys tracked = keys.withOwnWrittenKeys();
         boolean isStarted = tasks.start(
                 label,
+                filledEntry,
                 monitor -> work.apply(tracked.withRetries(monitor::isCancelled)).run(monitor),
-                tracked::lastRevision,
+                tracked::written,
                 report -> {
                     isRunning = false;
                     whenDone.accept(report);

@@ -7,7 +7,7 @@ import java.util.function.Function;
 /**
  * Describes a write for the log, before it is sent.
  *
- * @param subject the key, lease, account or member; never a value or a password
+ * @param subject what is attempted, for a result that names nothing; never a value or a password
  * @param result interprets what the write returns; called on the thread that has written
  */
 public record ChangeIntent<T>(ChangeKind kind, String subject, Function<T, ChangeResult> result) {

@@ -6,6 +6,7 @@ import io.e3fx.keyspace.task.TaskLabel;
 /** What the user has done. The names are stored, so they must not change. */
 public enum ChangeKind {
     WRITE,
+    REPLACE,
     TTL,
     DELETE,
     MOVE,
@@ -44,7 +45,8 @@ public enum ChangeKind {
 
     public static ChangeKind of(TaskLabel.Activity activity) {
         return switch (activity) {
-            case WRITE, REPLACE -> WRITE;
+            case WRITE -> WRITE;
+            case REPLACE -> REPLACE;
             case REQUEST -> COMMAND;
             case MOVE -> MOVE;
             case COPY -> COPY;

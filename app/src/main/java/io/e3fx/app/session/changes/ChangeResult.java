@@ -4,6 +4,8 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.task.WrittenKeys;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,11 +13,11 @@ import java.util.Set;
 /**
  * How a change has ended. Immutable.
  *
- * @param keyCount the number of changed keys; 0 if there are none, or they were not counted
- * @param revision the last revision or v2 index that it wrote; 0 if there is none, or it is unknown
- * @param subject what the cluster has received; replaces the subject of the {@link ChangeIntent}
+ * @param keyCount the number of changed keys, of which a moved one counts once; 0 if they were not counted
+ * @param subject what the cluster has received apart from keys; replaces the subject of the {@link ChangeIntent}
+ * @param task the number of the task that has made the change; 0 if there was none
  */
-public record ChangeResult(Outcome outcome, int keyCount, long revision, Optional<String> subject) {
+public record ChangeResult(Outcome outcome, int keyCount, WrittenKeys keys, Optional<String> subject, long task) {
 
     /** The names are stored, so they must not change. */
     public enum Outcome {
@@ -31,11 +33,11 @@ public record ChangeResult(Outcome outcome, int keyCount, long revision, Optiona
     }
 
     public static ChangeResult of(Outcome outcome) {
-        return of(outcome, 0, 0);
+        return of(outcome, WrittenKeys.NONE);
     }
 
-    public static ChangeResult of(Outcome outcome, int keyCount, long revision) {
-        return new ChangeResult(outcome, keyCount, revision, Optional.empty());
+    public static ChangeResult of(Outcome outcome, WrittenKeys keys) {
+        return new ChangeResult(outcome, keys.count(), keys, Optional.empty(), 0);
     }
 
     public static ChangeResult of(EtcdException failure) {
@@ -43,21 +45,19 @@ public record ChangeResult(Outcome outcome, int keyCount, long revision, Optiona
     }
 
     public static ChangeResult of(WriteOutcome outcome) {
-        return of(outcome, 1);
-    }
-
-    /** Returns the result of a transaction that writes this many keys. */
-    public static ChangeResult of(WriteOutcome outcome, int keyCount) {
         return switch (outcome) {
             case WriteOutcome.Applied(var event) ->
-                of(Outcome.APPLIED, keyCount, event.node().modRevision());
+                of(
+                        Outcome.APPLIED,
+                        WrittenKeys.NONE.plus(
+                                event.node().modRevision(), List.of(event.node().key())));
             case WriteOutcome.Conflict _ -> of(Outcome.UNCHANGED);
             case WriteOutcome.Rejected _ -> of(Outcome.FAILED);
             case WriteOutcome.Unknown _ -> of(Outcome.UNKNOWN);
         };
     }
 
-    public static ChangeResult of(TaskReport report, long revision) {
+    public static ChangeResult ofTask(long task, TaskReport report, WrittenKeys keys) {
         int keyCount = report.applied().counts().entrySet().stream()
                 // A replaced key is counted as moved too, and the others are not keys.
                 .filter(count -> !Set.of(
@@ -65,10 +65,10 @@ public record ChangeResult(Outcome outcome, int keyCount, long revision, Optiona
                         .contains(count.getKey()))
                 .mapToInt(Map.Entry::getValue)
                 .sum();
-        return of(outcome(report), keyCount, revision);
+        return new ChangeResult(outcome(report), keyCount, keys, Optional.empty(), task);
     }
 
-    private static Outcome outcome(TaskReport report) {
+    public static Outcome outcome(TaskReport report) {
         if (report.isUncertain()) {
             return Outcome.UNKNOWN;
         }
@@ -80,7 +80,7 @@ public record ChangeResult(Outcome outcome, int keyCount, long revision, Optiona
 
     /** Returns this result with the names of what was changed. They never include a value or a password. */
     public ChangeResult naming(String names) {
-        return new ChangeResult(outcome, keyCount, revision, Optional.of(names));
+        return new ChangeResult(outcome, keyCount, keys, Optional.of(names), task);
     }
 
     public static ChangeResult applied(String names) {

@@ -167,8 +167,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
                                 TreePath.ROOT.toString(),
                                 count -> ChangeResult.of(
                                         count > 0 ? ChangeResult.Outcome.APPLIED : ChangeResult.Outcome.UNCHANGED,
-                                        count,
-                                        keys.lastRevision())),
+                                        keys.written())),
                         () -> SampleKeys.write(keys, hasDirectories()),
                         count -> {
                             operations.done(page.text("samples.done", count), keys.entryNumber());

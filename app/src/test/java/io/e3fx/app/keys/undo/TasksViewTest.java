@@ -12,6 +12,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.task.WrittenKeys;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.Scene;
@@ -59,7 +60,7 @@ class TasksViewTest {
         TaskReport done =
                 new TaskReport(1, 1, KeyTally.of(KeyTally.Effect.CREATE, 1), List.of(), TaskReport.End.COMPLETE);
         robot.interact(() -> {
-            model.start(new TaskLabel(TaskLabel.Activity.COPY, subject), _ -> done, () -> 0, _ -> {});
+            model.start(new TaskLabel(TaskLabel.Activity.COPY, subject), 0, _ -> done, () -> WrittenKeys.NONE, _ -> {});
         });
     }
 

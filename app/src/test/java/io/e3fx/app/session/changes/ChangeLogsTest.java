@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.keyspace.task.WrittenKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,9 +19,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ChangeLogsTest {
 
@@ -44,6 +50,45 @@ class ChangeLogsTest {
         assertThat(Files.readString(file))
                 .isEqualTo("e3fx changes 1\n2027-01-04T09:00:00Z\troot\tV3\tDELETE\t/键\\u0009\\u000a\t2\t7\tAPPLIED");
         assertThat(read(SHOP)).isEqualTo(new ChangeLogs.Content(List.of(line("/键\t\n")), Optional.empty()));
+    }
+
+    @Test
+    void storesWrittenKeysInTheSubjectOfFormat1() throws IOException {
+        Key binary = new Key(Bytes.of("/键/").concat(Bytes.of(new byte[] {-1, '\t', '"', ';', ' '})));
+        LoggedChange line =
+                written(WrittenKeys.NONE.plus(5, List.of(Key.of("/键/a"))).plus(7, List.of(binary)));
+        logs.begin(SHOP, () -> {}).accept(line);
+
+        assertThat(Files.readAllLines(file))
+                .containsExactly(
+                        "e3fx changes 1",
+                        "2027-01-04T09:00:00Z\t\tV3\tCOPY\t2 in \"/键/\": \"a\" \"\\xff\\t\\\"; \" since 5 of c1; from staging\t2\t7\tAPPLIED");
+        assertThat(read(SHOP).changes()).containsExactly(line);
+        assertThat(line.keys().named()).containsExactly(Key.of("/键/a"), binary);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 40, 2000})
+    void namesAsManyKeysAsFitAndKeepsTheirDirectoryAndCount(int nameLength) throws IOException {
+        String start = "/shop/" + "d".repeat(nameLength) + "/item";
+        List<Key> keys =
+                IntStream.range(0, 500).mapToObj(i -> Key.of(start + i)).toList();
+        LoggedChange line = written(WrittenKeys.NONE.plus(7, keys));
+        logs.begin(SHOP, () -> {}).accept(line);
+
+        assertThat(read(SHOP).changes()).containsExactly(line);
+        assertThat(Files.readString(file).split("\t")[4]).hasSizeLessThanOrEqualTo(LoggedChange.MAX_TEXT_LENGTH);
+        assertThat(line.keys().count()).isEqualTo(500);
+        assertThat(line.keys().prefix().text()).isEqualTo(nameLength > 40 ? "/shop/" : start.replace("item", ""));
+        assertThat(line.keys().named()).isSubsetOf(keys).hasSizeBetween(nameLength > 40 ? 0 : 80, 120);
+    }
+
+    private static LoggedChange written(WrittenKeys keys) {
+        ConnectionSettings access =
+                ConnectionSettings.of(Endpoint.parseList("http://127.0.0.1:1")).with(ApiVersion.V3);
+        ChangeResult result =
+                ChangeResult.of(ChangeResult.Outcome.APPLIED, keys).naming("from staging");
+        return LoggedChange.of(NOW, access, "c1", ChangeKind.COPY, "/attempted", result);
     }
 
     @Test

@@ -1,11 +1,13 @@
 package io.e3fx.keyspace.run;
 
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.keyspace.task.TaskLabel;
 import java.time.InstantSource;
+import java.util.List;
 
 /**
  * What the passes over a {@link RunLog} work with.
@@ -26,6 +28,9 @@ public record RunContext(KeyValues keys, BulkReads<?> bulk, InstantSource clock,
         OwnRevisions NONE = new OwnRevisions() {};
 
         default void recordRevision(long revision, TaskLabel.Activity activity) {}
+
+        /** Records applied keys. Of a directory, {@code some} has only the first keys and the last. */
+        default void recordKeys(long revision, List<Key> some, int count) {}
 
         /** Records a lease that a write has granted for its TTL. */
         default void recordLease(long lease) {}

@@ -1,17 +1,20 @@
 package io.e3fx.keyspace.run;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.run.LogRecord.Transaction;
 import io.e3fx.keyspace.run.RunSummary.Phase;
+import io.e3fx.keyspace.task.WrittenKeys;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Finds out what became of the open transactions of a log, and records that. It never writes to the cluster. */
 public record Settlement(RunContext context, RunLog log) {
@@ -134,6 +137,26 @@ public record Settlement(RunContext context, RunLog log) {
         if (!missing.isEmpty()) {
             log.mark(missing, StepState.SKIPPED, 0);
         }
+        recordKeys(units, directories, Set.copyOf(missing), revision);
         return missing.size();
+    }
+
+    private void recordKeys(
+            List<Unit> units, List<LogRecord.Directory> directories, Set<Integer> missing, long revision) {
+        List<Key> written = units.stream()
+                .filter(unit -> !unit.isDirectory())
+                .flatMap(unit -> unit.writes().stream().map(Write::key))
+                .toList();
+        context.ownRevisions().recordKeys(revision, written, written.size());
+        for (LogRecord.Directory directory : directories) {
+            int[] steps =
+                    directory.steps().filter(step -> !missing.contains(step)).toArray();
+            // Each step is read from the disk, with its value.
+            List<Key> some = IntStream.range(0, steps.length)
+                    .filter(index -> index < WrittenKeys.MAX_NAMED || index == steps.length - 1)
+                    .mapToObj(index -> log.step(steps[index]).source())
+                    .toList();
+            context.ownRevisions().recordKeys(revision, some, steps.length);
+        }
     }
 }

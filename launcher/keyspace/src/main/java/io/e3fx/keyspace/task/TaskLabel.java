@@ -27,4 +27,9 @@ public record TaskLabel(Activity activity, String subject) {
         UNDO,
         REDO
     }
+
+    /** Whether the subject says where the keys come from. */
+    public boolean hasSource() {
+        return activity == Activity.MOVE || activity == Activity.COPY || activity == Activity.COMPARE;
+    }
 }

@@ -29,6 +29,7 @@ import io.e3fx.keyspace.run.Settlement;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.UndoRejection;
+import io.e3fx.keyspace.task.WrittenKeys;
 import io.e3fx.keyspace.undo.JournalEntry.Item;
 import io.e3fx.keyspace.v2.DirectoryCapture;
 import io.e3fx.keyspace.v2.HiddenKeys;
@@ -40,7 +41,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -71,7 +72,7 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
     /** The entry that records all writes; empty if each write or mutation gets a separate entry. */
     private final Optional<Target> target;
 
-    private final AtomicLong lastRevision;
+    private final AtomicReference<WrittenKeys> written;
 
     /**
      * Creates a wrapper that records the writes made through {@code keys}.
@@ -94,15 +95,16 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
         this.onUnwatchedWrite = onUnwatchedWrite;
         this.ownWrites = ownWrites;
         this.target = Optional.empty();
-        this.lastRevision = new AtomicLong();
+        this.written = new AtomicReference<>(WrittenKeys.NONE);
     }
 
     private JournaledKeys(JournaledKeys base, KeyAccess keys, Optional<Target> target) {
-        this(base, keys, target, base.lastRevision);
+        this(base, keys, target, base.written);
     }
 
-    private JournaledKeys(JournaledKeys base, KeyAccess keys, Optional<Target> target, AtomicLong lastRevision) {
-        this.lastRevision = lastRevision;
+    private JournaledKeys(
+            JournaledKeys base, KeyAccess keys, Optional<Target> target, AtomicReference<WrittenKeys> written) {
+        this.written = written;
         this.keys = keys;
         this.journalHolder = base.journalHolder;
         this.limits = base.limits;
@@ -152,31 +154,28 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
     /** Returns a view of these keys that records all its writes as one journal entry. */
     public JournaledKeys asOneEntry(TaskLabel label) {
         return new JournaledKeys(
-                this, keys, Optional.of(new Target(journalHolder.nextNumber(), label)), new AtomicLong());
+                this,
+                keys,
+                Optional.of(new Target(journalHolder.nextNumber(), label)),
+                new AtomicReference<>(WrittenKeys.NONE));
     }
 
-    /** Returns a view of these keys whose {@link #lastRevision} ignores the writes of other views. */
-    public JournaledKeys withOwnLastRevision() {
-        return new JournaledKeys(this, keys, target, new AtomicLong());
+    /** Returns a view of these keys whose {@link #written} ignores the writes of other views. */
+    public JournaledKeys withOwnWrittenKeys() {
+        return new JournaledKeys(this, keys, target, new AtomicReference<>(WrittenKeys.NONE));
     }
 
-    /** The last revision that a view from {@link #asOneEntry} or {@link #withOwnLastRevision} has written; 0 if none. */
-    public long lastRevision() {
-        return lastRevision.get();
+    /** What a view from {@link #asOneEntry} or {@link #withOwnWrittenKeys} has written so far. */
+    public WrittenKeys written() {
+        return written.get();
     }
 
-    /** The number of keys in the entry of a view from {@link #asOneEntry}; 0 if they are not known. */
-    public int changedKeyCount() {
-        return journalHolder
-                .journal()
-                .entry(entryNumber())
-                .filter(JournalEntry::isUndoable)
-                .map(JournalEntry::stepCount)
-                .orElse(0);
+    private void wrote(long revision, List<Key> some, int count) {
+        var _ = written.updateAndGet(earlier -> earlier.plus(revision, some, count));
     }
 
-    private void wrote(long revision) {
-        lastRevision.accumulateAndGet(revision, Math::max);
+    private void wrote(WriteEvent event) {
+        wrote(event.node().modRevision(), List.of(event.node().key()), 1);
     }
 
     /**
@@ -214,8 +213,12 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
         return new RunContext(keys, keys.inBulk(), clock, new RunContext.OwnRevisions() {
             @Override
             public void recordRevision(long revision, TaskLabel.Activity activity) {
-                wrote(revision);
                 ownWrites.recordRevision(revision, activity);
+            }
+
+            @Override
+            public void recordKeys(long revision, List<Key> some, int count) {
+                wrote(revision, some, count);
             }
 
             @Override
@@ -281,10 +284,13 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
         }
         Reply<A> reply = sendWrite(writes.getFirst().type(), writes.getFirst().key(), send);
         GatewayCall.writtenAt(reply.value()).ifPresent(revision -> {
-            wrote(revision);
             ownWrites.recordRevision(revision, TaskLabel.Activity.REQUEST);
             Changes changed =
                     keys.revisions().orElseThrow().changedBy(call.message(), revision, limits.captureBounds());
+            List<Key> known = changed instanceof Changes.Complete(var events)
+                    ? events.stream().map(event -> event.node().key()).toList()
+                    : List.of();
+            wrote(revision, known, known.size());
             recordRequest(changes(changed, revision));
         });
         return reply;
@@ -312,7 +318,7 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
     }
 
     private void recordV2(WriteEvent event) {
-        wrote(event.node().modRevision());
+        wrote(event);
         ownWrites.record(event, TaskLabel.Activity.REQUEST);
         // Always report the event, because it may be a TTL refresh, which watches miss. Reporting an event twice is
         // harmless.
@@ -420,7 +426,7 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
         }
 
         private void recordOwnWrite(Write write, WriteEvent event) {
-            wrote(event.node().modRevision());
+            wrote(event);
             if (revisions().isPresent()) {
                 ownWrites.recordRevision(
                         event.node().modRevision(), entry.label().activity());

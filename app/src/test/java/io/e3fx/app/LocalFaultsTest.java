@@ -102,6 +102,34 @@ class LocalFaultsTest extends KitWindow {
     }
 
     @Test
+    void overviewDoesNotAdviseStartingMembersWhoseAddressAnotherClusterHas() {
+        driver.open("overview");
+        TestCluster other = kit.cluster(3);
+        for (String name : List.of("m1", "m2", "m3")) {
+            cluster.member(name).kill();
+            other.member(name).listenAt(cluster.member(name).endpoint());
+        }
+        driver.advance(Duration.ofSeconds(30));
+
+        driver.expect("the banner", () -> driver.showsPartly("has another ID"));
+        assertThat(driver.texts()).noneMatch(text -> text.contains("Start or resume"));
+    }
+
+    @Test
+    void backgroundTabNoticesThatItsMembersWereStarted() {
+        control.execute(new ClusterCommand.Kill("m1"));
+        control.execute(new ClusterCommand.Kill("m2"));
+        driver.click("Home");
+        driver.advance(Duration.ofSeconds(65));
+        driver.expect("the badge", () -> driver.shows("No quorum"));
+
+        control.execute(new ClusterCommand.Start(List.of("m1", "m2")));
+        driver.advance(Duration.ofSeconds(6));
+
+        assertThat(driver.texts()).doesNotContain("No quorum");
+    }
+
+    @Test
     void browsingPastRevisionDisablesExperiments() {
         put("/k", "1");
         put("/k", "2");

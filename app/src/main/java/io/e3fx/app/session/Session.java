@@ -484,6 +484,7 @@ public final class Session implements KeyspaceSession, RawRequests {
             useEndpoints(current);
         }
         watch.retryNow();
+        watch.pace().wake();
     }
 
     /**

@@ -259,7 +259,13 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
             if (hasOtherMembers && isReady(cluster)) {
                 pages.connect();
             }
-            pages.all().forEach(page -> page.members().refresh());
+            for (Workspace page : pages.all()) {
+                page.members().refresh();
+                if (page.cluster().statusProperty().get().isOutage()) {
+                    // A hidden tab would wait for its next slow poll.
+                    page.cluster().session().retryNow();
+                }
+            }
             windowStatus.show();
         }
     }

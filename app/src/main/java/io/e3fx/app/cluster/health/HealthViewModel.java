@@ -203,7 +203,10 @@ public final class HealthViewModel {
         Evidence evidence = session.evidence();
         committedAt.set(evidence.isCommitPeriodic() ? Optional.empty() : evidence.committedAt());
         boolean isStopped = causes.containsValue(KnownCause.CLUSTER_STOPPED);
-        List<Finding> found = isStopped ? List.of() : verdict.get().findings();
+        // The members' findings would blame the wrong cause while another cluster has their addresses.
+        List<Finding> found = isStopped || status.isDifferentCluster()
+                ? List.of()
+                : verdict.get().findings();
         badge = found.stream()
                 .flatMap(finding -> badgeOf(finding).map(text -> new Badge(text, tone(finding))).stream())
                 .max(Comparator.comparing(Badge::tone));

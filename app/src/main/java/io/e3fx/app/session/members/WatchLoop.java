@@ -221,9 +221,13 @@ public final class WatchLoop implements Runnable, AutoCloseable {
      * @param observedStates the state of the member at each usable endpoint
      */
     public void onMemberStates(Map<Endpoint, ObservedState> observedStates) {
+        boolean wasLeaderless = isLeaderless;
         isLeaderless = observedStates.containsValue(ObservedState.LEADERLESS);
         WatchStream stream = current;
         if (stream == null) {
+            if (wasLeaderless && !isLeaderless) {
+                retryNow();
+            }
             return;
         }
         Endpoint endpoint = stream.start().endpoint();

@@ -170,6 +170,9 @@ class AccessPageTest extends KitWindow {
         toggleRole("bob");
         driver.click("#dialog-action");
         expectLine("SET_ROLES", "bob: revoked bob, granted root", "APPLIED");
+        driver.click("#accounts-SET_ROLES");
+        driver.click("#dialog-action");
+        expectLine("SET_ROLES", "bob", "UNCHANGED");
 
         driver.click("#accounts-roles");
         driver.click("#accounts-GRANT");

@@ -150,6 +150,17 @@ class DeadServiceWindowTest extends KitWindow {
         assertThat(driver.showsPartly("Anyone can read and write this path")).isTrue();
     }
 
+    @Test
+    void pathFilterNamesTheAccessOfV2Guests() {
+        cluster.http("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"pw\"}");
+        cluster.http("PUT", "/v2/auth/enable", "");
+        open(access(ApiVersion.V2).withCredentials(new Credentials("root", "pw"), Accounts.UNKNOWN));
+        driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT4);
+        driver.enter("#accounts-filter", "/pay/");
+        assertThat(accounts()).containsExactly("root: Read and write");
+        assertThat(driver.showsPartly("through the guest role: Read and write")).isTrue();
+    }
+
     /** Puts keys that each have their own lease. */
     private List<Long> register(String prefix, int count) {
         List<Long> ids = IntStream.range(0, count)

@@ -61,7 +61,7 @@ class ArchitectureTest {
     static final ArchRule clientPackagesUseOnlyWhatTheTableAllows = PackageTable.rule("io.e3fx.client", """
             .: transport
             admin: . http kv transport
-            auth: .
+            auth: . kv
             cluster: . auth kv maintenance transport tree
             connect: . cluster transport v2 v3
             http: . tls transport

@@ -13,7 +13,6 @@ import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.PasswordCheck;
 import io.e3fx.client.auth.WritableKeys;
 import io.e3fx.client.cluster.ClusterClient;
-import java.util.List;
 import java.util.Optional;
 
 /** The users and roles of a cluster. Requests block and are cancelled by interruption. Thread-safe. */
@@ -133,10 +132,7 @@ public final class ClusterAccounts {
         return actions.checkNewPassword(changed);
     }
 
-    /** Applies the changes in order and stops at the first failure, without rolling back. */
-    public void apply(List<AccountChange> changes) throws EtcdException, InterruptedException {
-        for (AccountChange change : changes) {
-            actions.apply(change);
-        }
+    public void apply(AccountChange change) throws EtcdException, InterruptedException {
+        actions.apply(change);
     }
 }

@@ -38,7 +38,8 @@ record PathFilter(Optional<KeyRange> key, KeyRange below, boolean hasDirectories
 
     /** Returns empty unless the text is quoted, or contains a slash or the connection's separator. */
     static Optional<PathFilter> of(String typed, ConnectionSettings access) {
-        String text = typed.strip();
+        // Users write a directory as /pay/*, and so does v2.
+        String text = typed.strip().replaceFirst("/\\*$", "/");
         boolean isPath = text.contains("/") || text.indexOf(access.separator()) >= 0 || text.startsWith("\"");
         Bytes literal = Bytes.parse(text);
         if (!isPath || literal.isEmpty()) {
@@ -74,7 +75,7 @@ record PathFilter(Optional<KeyRange> key, KeyRange below, boolean hasDirectories
             return describe(Access.READ, read, texts);
         }
         String writes = describe(Access.WRITE, write, texts);
-        return read == Reach.NONE ? writes : describe(Access.READ, read, texts) + ", " + writes;
+        return read == Reach.NONE ? writes : describe(Access.READ, read, texts) + "; " + writes;
     }
 
     private static String describe(Access access, Reach reach, Texts texts) {

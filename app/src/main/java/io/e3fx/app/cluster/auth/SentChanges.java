@@ -34,7 +34,7 @@ final class SentChanges {
     void send(ClusterAccounts accounts, List<AccountChange> changes) throws EtcdException, InterruptedException {
         for (AccountChange change : changes) {
             unconfirmed = List.of(change);
-            accounts.apply(unconfirmed);
+            accounts.apply(change);
             applied.add(change);
         }
         unconfirmed = List.of();
@@ -42,6 +42,9 @@ final class SentChanges {
 
     /** Returns the result of the action, given the outcome of its last step. */
     ChangeResult result(Outcome last) {
+        if (action == Action.SET_ROLES && last == Outcome.APPLIED && applied.isEmpty()) {
+            return ChangeResult.of(Outcome.UNCHANGED);
+        }
         String names = describe(applied);
         String doubtful = last == Outcome.UNKNOWN ? describe(unconfirmed) : "";
         if (!doubtful.isEmpty()) {

@@ -89,7 +89,7 @@ class ClusterAccountsIT {
         endpoints = members.endpoints(kind);
         ClusterAccounts accounts = accounts(access(api));
         if (accounts.read().role("editors").isPresent()) {
-            accounts.apply(List.of(new AccountChange.RemoveRole("editors")));
+            apply(accounts, List.of(new AccountChange.RemoveRole("editors")));
         }
         sent.clear();
         return accounts;
@@ -97,6 +97,12 @@ class ClusterAccountsIT {
 
     private ConnectionSettings access(ApiVersion api) {
         return ConnectionSettings.of(endpoints).with(api);
+    }
+
+    private static void apply(ClusterAccounts accounts, List<? extends AccountChange> changes) throws Exception {
+        for (AccountChange change : changes) {
+            accounts.apply(change);
+        }
     }
 
     private ClusterAccounts accounts(ConnectionSettings access) {
@@ -110,14 +116,14 @@ class ClusterAccountsIT {
     void rolesDetermineWhichAccountsAreVisible(Kind kind, ApiVersion api) throws Exception {
         ClusterAccounts nobody = start(kind, api);
         assertThat(nobody.read().isEnabled()).isFalse();
-        nobody.apply(SETUP);
-        assertThatThrownBy(() -> nobody.apply(List.of(new AccountChange.AddUser(ANN))))
+        apply(nobody, SETUP);
+        assertThatThrownBy(() -> apply(nobody, List.of(new AccountChange.AddUser(ANN))))
                 .isInstanceOf(RejectedException.class);
         Accounts made = nobody.read();
         assertThat(made.user("ann")).contains(new User("ann", List.of("editors")));
         assertThat(made.role("editors")).contains(new Role("editors", List.of(WRITING, READING)));
 
-        nobody.apply(AccountForm.enableAuthChanges(made, ROOT.password()));
+        apply(nobody, AccountForm.enableAuthChanges(made, ROOT.password()));
         assertThat(nobody.read().scope()).isEqualTo(Scope.NONE);
         ClusterAccounts root = accounts(access(api).withCredentials(ROOT, made));
         Accounts on = root.read();
@@ -132,15 +138,17 @@ class ClusterAccountsIT {
         assertThat(own.scope()).isEqualTo(api == ApiVersion.V2 ? Scope.NONE : Scope.OWN);
         assertThat(own.role("editors")).isEqualTo(api == ApiVersion.V2 ? Optional.empty() : made.role("editors"));
 
-        root.apply(List.of(
-                new AccountChange.RevokePermission("editors", READING),
-                new AccountChange.RevokeRole("ann", "editors"),
-                new AccountChange.Disable()));
+        apply(
+                root,
+                List.of(
+                        new AccountChange.RevokePermission("editors", READING),
+                        new AccountChange.RevokeRole("ann", "editors"),
+                        new AccountChange.Disable()));
         Accounts off = nobody.read();
         assertThat(off.isEnabled()).isFalse();
         assertThat(off.user("ann")).contains(new User("ann", List.of()));
         assertThat(off.role("editors")).contains(new Role("editors", List.of(WRITING)));
-        nobody.apply(List.of(new AccountChange.RemoveUser("ann"), new AccountChange.RemoveRole("editors")));
+        apply(nobody, List.of(new AccountChange.RemoveUser("ann"), new AccountChange.RemoveRole("editors")));
         assertThat(nobody.read().user("ann")).isEmpty();
         assertThat(nobody.read().role("editors")).isEmpty();
         assertThat(sent).isNotEmpty().noneMatch(request -> request.toString().contains("s3cret"));
@@ -158,12 +166,14 @@ class ClusterAccountsIT {
         List<AccountChange> changes = new ArrayList<>();
         changes.add(new AccountChange.AddRole("r"));
         permissions.forEach(permission -> changes.add(new AccountChange.GrantPermission("r", permission)));
-        accounts.apply(changes);
+        apply(accounts, changes);
         assertThat(accounts.read().role("r").orElseThrow().permissions())
                 .containsExactlyInAnyOrderElementsOf(permissions);
-        accounts.apply(permissions.stream()
-                .<AccountChange>map(one -> new AccountChange.RevokePermission("r", one))
-                .toList());
+        apply(
+                accounts,
+                permissions.stream()
+                        .<AccountChange>map(one -> new AccountChange.RevokePermission("r", one))
+                        .toList());
         assertThat(accounts.read().role("r")).contains(new Role("r", List.of()));
     }
 
@@ -184,14 +194,16 @@ class ClusterAccountsIT {
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
     void requestsCopiedAsShellCommandsRecreateRole(Kind kind, ApiVersion api, Program program) throws Exception {
         ClusterAccounts accounts = start(kind, api);
-        accounts.apply(List.of(
-                new AccountChange.AddRole("editors"),
-                new AccountChange.GrantPermission("editors", READING),
-                new AccountChange.GrantPermission("editors", WRITING)));
+        apply(
+                accounts,
+                List.of(
+                        new AccountChange.AddRole("editors"),
+                        new AccountChange.GrantPermission("editors", READING),
+                        new AccountChange.GrantPermission("editors", WRITING)));
         List<LoggedRequest> changes =
                 sent.stream().filter(one -> !one.request().isRead()).toList();
         Optional<Role> made = accounts.read().role("editors");
-        accounts.apply(List.of(new AccountChange.RemoveRole("editors")));
+        apply(accounts, List.of(new AccountChange.RemoveRole("editors")));
         for (LoggedRequest one : changes) {
             String line =
                     new RequestText(one.endpoint()).line(program, one.request()).orElseThrow();

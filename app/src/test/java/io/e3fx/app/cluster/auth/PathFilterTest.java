@@ -40,8 +40,9 @@ class PathFilterTest {
             V3 | /pay/     | WRITE /payroll/*, WRITE /pay         | No permission
             V3 | /pay/     | WRITE /pay/m.., WRITE /a../pay/m     | Write
             V3 | /pay/     | WRITE /pay/n.., WRITE /a../pay/m     | Write (in part)
-            V3 | /pay/     | READ /*, READ_WRITE /pay/eu/*        | Read, Write (in part)
+            V3 | /pay/     | READ /*, READ_WRITE /pay/eu/*        | Read; Write (in part)
             V3 | /pay/     | READ /*, WRITE /pay/*                | Read and write
+            V3 | /pay/*    | WRITE /pay/eu/*                      | Write (in part)
             V3 | /pay      | WRITE /pay/*                         | Write (keys below it)
             V3 | /pay      | WRITE /pay                           | Write (only this key)
             V3 | /pay/rate | WRITE /pay/*                         | Write

@@ -41,15 +41,16 @@ interface LeaseContract extends ContractPart {
             assertThat(leases.renew(timed.id())).isEqualTo(Duration.ofSeconds(100));
 
             try (WatchStream watch = client.keys().follow(TreePath.ROOT, 0)) {
-                leases.revoke(timed.id());
+                long revision = leases.revoke(timed.id());
                 Event gone = watch.next().orElseThrow();
                 assertThat(gone.isDelete()).isTrue();
+                assertThat(gone.node().modRevision()).isEqualTo(revision);
                 assertThat(gone.node().path()).isEqualTo(TreePath.of("/s/a"));
             }
             assertThat(leases.read(timed.id())).isEmpty();
             assertThat(leases.times(List.of(timed.id(), empty))).containsOnlyKeys(empty);
             assertThat(leases.renew(timed.id())).isZero();
-            leases.revoke(timed.id());
+            assertThat(leases.revoke(timed.id())).isZero();
             assertThat(leases.ids()).containsExactly(empty);
         }
     }

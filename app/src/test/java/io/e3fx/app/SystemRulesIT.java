@@ -5,12 +5,14 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import com.sun.javafx.tk.Toolkit;
 import io.e3fx.app.ui.FontsCondition;
+import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.SystemRulesAgent;
 import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +29,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.platform.launcher.TagFilter;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
@@ -41,11 +44,13 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 @ExtendWith(FontsCondition.class)
 class SystemRulesIT {
 
-    private static final String TESTS = System.getProperty(
-            "e3fx.rules.tests",
+    /** Names other window tests than the default ones, separated by commas. {@code *} matches any part of a name. */
+    private static final String PROPERTY = "e3fx.rules.tests";
+
+    private static final String DEFAULT_TESTS =
             "SystemHabitsTest,EverydayTasksTest,KeyboardWindowTest,SafeDefaultsWindowTest,"
-                    + "ConflictWindowTest,TwoAtOnceTasksTest,HandInputTest");
-    private static final int MAX_MINUTES = 15;
+                    + "ConflictWindowTest,TwoAtOnceTasksTest,HandInputTest";
+    private static final int MAX_MINUTES = System.getProperty(PROPERTY) == null ? 15 : 180;
     private static final int MAX_STACK_FRAMES = 12;
 
     @TempDir
@@ -62,8 +67,10 @@ class SystemRulesIT {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.add("-javaagent:" + writeAgent() + "=" + system.name());
-        command.add("-De3fx.node.lib=" + System.getProperty("e3fx.node.lib"));
-        command.addAll(List.of("-ea", "-da:com.sun.javafx...", SystemRulesIT.class.getName(), system.name(), TESTS));
+        System.getProperties().stringPropertyNames().stream()
+                .filter(name -> name.startsWith("e3fx."))
+                .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
+        command.addAll(List.of("-ea", "-da:com.sun.javafx...", SystemRulesIT.class.getName(), system.name()));
         Path output = folder.resolve("output");
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
@@ -92,12 +99,28 @@ class SystemRulesIT {
         return jar;
     }
 
-    /** Runs the classes {@code arguments[1]} in the JVM that has the rules of the system {@code arguments[0]}. */
+    /** Returns the window tests whose simple names match, in any package and with any tag. */
+    private static List<Class<?>> windowTests(String wildcard) {
+        String pattern = ".*\\." + wildcard.replace("*", "\\w*");
+        List<Class<?>> found = ReflectionSupport.findAllClassesInPackage(
+                "io.e3fx",
+                type -> !Modifier.isAbstract(type.getModifiers()) && hasWindow(type),
+                name -> name.matches(pattern) && name.matches(".*(Test|IT)"));
+        assertThat(found).as("the window tests named " + wildcard).isNotEmpty();
+        return found;
+    }
+
+    private static boolean hasWindow(Class<?> type) {
+        boolean hasExtension = AnnotationSupport.findRepeatableAnnotations(type, ExtendWith.class).stream()
+                .anyMatch(extensions -> List.of(extensions.value()).contains(FxExtension.class));
+        return hasExtension || Stream.of(type.getDeclaredClasses()).anyMatch(SystemRulesIT::hasWindow);
+    }
+
+    /** Runs the selected tests in the JVM that has the rules of the system {@code arguments[0]}. */
     public static void main(String[] arguments) {
-        LauncherDiscoveryRequestBuilder request =
-                LauncherDiscoveryRequestBuilder.request().filters(TagFilter.excludeTags("long"));
-        for (String name : arguments[1].split(",", -1)) {
-            request.selectors(selectClass(SystemRulesIT.class.getPackageName() + "." + name));
+        LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request();
+        for (String name : System.getProperty(PROPERTY, DEFAULT_TESTS).split(",", -1)) {
+            windowTests(name).forEach(type -> request.selectors(selectClass(type)));
         }
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
         LauncherFactory.create().execute(request.build(), listener);

@@ -5,8 +5,10 @@ import io.e3fx.app.session.Revocation.State;
 import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.changes.ChangeResult.Outcome;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.keyspace.task.WrittenKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -15,7 +17,8 @@ import java.util.stream.Stream;
 /** Says what a revoke has done to each of its leases. Immutable. */
 record RevokeReport(List<Revocation> revocations, Texts texts) {
 
-    private static final int MAX_NAMED = 10;
+    /** This many IDs fit into a line of My changes, beside its keys. */
+    private static final int MAX_NAMED = 14;
 
     static int keyCount(List<Lease> leases) {
         return leases.stream().mapToInt(Lease::keyCount).sum();
@@ -23,8 +26,12 @@ record RevokeReport(List<Revocation> revocations, Texts texts) {
 
     /** Returns the IDs of the first leases, and the number of the others. */
     static String ids(List<Lease> leases, Texts texts) {
-        String first = leases.stream().limit(MAX_NAMED).map(Lease::hexId).collect(Collectors.joining(", "));
-        int more = leases.size() - MAX_NAMED;
+        return ids(leases, MAX_NAMED, texts);
+    }
+
+    private static String ids(List<Lease> leases, int maxNamed, Texts texts) {
+        String first = leases.stream().limit(maxNamed).map(Lease::hexId).collect(Collectors.joining(", "));
+        int more = leases.size() - maxNamed;
         return more > 0 ? first + " " + texts.get("transfer.more", more) : first;
     }
 
@@ -51,7 +58,28 @@ record RevokeReport(List<Revocation> revocations, Texts texts) {
         String others = others();
         String names =
                 others.isEmpty() ? ids(revoked, texts) : texts.join(others, sentence("revoke.revoked", State.REVOKED));
-        return ChangeResult.of(outcome()).naming(names);
+        return ChangeResult.of(outcome(), deletedKeys()).naming(names);
+    }
+
+    private WrittenKeys deletedKeys() {
+        List<Revocation> deletes = revocations.stream()
+                .filter(one -> one.state() == State.REVOKED && one.lease().keyCount() > 0)
+                .toList();
+        // After a lost response, the other revisions would not show when the first key was deleted.
+        boolean hasRevisions = deletes.stream().allMatch(one -> one.revision() > 0);
+        WrittenKeys keys = WrittenKeys.NONE;
+        for (Revocation one : deletes) {
+            keys = keys.plus(
+                    hasRevisions ? one.revision() : 0,
+                    one.lease().keys(),
+                    one.lease().keyCount());
+        }
+        // The keys beyond those that a lease lists can be in any directory.
+        boolean listsAll = deletes.stream()
+                .allMatch(one -> one.lease().keyCount() == one.lease().keys().size());
+        return listsAll
+                ? keys
+                : new WrittenKeys(keys.named(), keys.count(), Bytes.EMPTY, keys.firstRevision(), keys.lastRevision());
     }
 
     private Outcome outcome() {
@@ -73,6 +101,8 @@ record RevokeReport(List<Revocation> revocations, Texts texts) {
 
     private String sentence(String name, State... states) {
         List<Lease> leases = leases(states);
-        return leases.isEmpty() ? "" : texts.get(name, ids(leases, texts));
+        int groupCount =
+                (int) revocations.stream().map(Revocation::state).distinct().count();
+        return leases.isEmpty() ? "" : texts.get(name, ids(leases, MAX_NAMED / groupCount, texts));
     }
 }

@@ -28,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.TableView;
@@ -36,7 +37,8 @@ import javafx.scene.input.DataFormat;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
-/** Runs every writing command and control on a production tab. {@link ProductionUser} judges each by the traffic. */
+/** Runs every writing command and control on a production tab. {@link ProductionUser} judges each by the traffic,
+ * and {@link ReceivedChange} its line in My changes. */
 class EveryProductionWriteTest extends KitWindow {
 
     private static final Set<Need> WRITES = Set.of(Need.PUT, Need.DELETE, Need.RESTORE, Need.MAINTAIN, Need.ACCOUNTS);
@@ -46,11 +48,15 @@ class EveryProductionWriteTest extends KitWindow {
     /** What to enter in the dialogs of the next action. */
     private final Map<String, String> inputs = new HashMap<>();
 
+    private final List<ReceivedChange> received = new CopyOnWriteArrayList<>();
+
     @Test
-    void everyWriteAsksFirstAndOnce() throws Exception {
+    void everyWriteAsksFirstAndOnceAndIsListedAsItWasReceived() throws Exception {
         cluster = kit.cluster(3);
         open(access(ApiVersion.V3).with(WriteCaution.PRODUCTION));
         driver.advance(Duration.ofSeconds(3));
+        cluster.traffic()
+                .beforeEach(ProductionUser::isWrite, write -> received.getLast().add(write));
         command(AppCommand.LOAD_SAMPLES, TYPED_WORD);
         changeOneKey();
         changeDirectories();
@@ -60,12 +66,25 @@ class EveryProductionWriteTest extends KitWindow {
         changeV2Keys();
         pressEveryButton();
         maintain();
+        runCommands();
         changeAccounts();
 
         assertThat(writingCommands())
                 .as("commands that declare a write, and have no step here")
                 .filteredOn(command -> !tested.contains(command))
                 .isEmpty();
+        assertThat(wrongLines()).isEmpty();
+    }
+
+    private List<String> wrongLines() {
+        List<String> copied = ReceivedChange.copyList(driver);
+        List<String> wrong = new ArrayList<>();
+        for (int i = 0; i < received.size(); i++) {
+            received.get(i)
+                    .fault(copied, received.stream().skip(i + 1L).findFirst())
+                    .ifPresent(wrong::add);
+        }
+        return wrong;
     }
 
     private void changeOneKey() {
@@ -94,7 +113,7 @@ class EveryProductionWriteTest extends KitWindow {
             driver.press(KeyCode.DOWN);
         });
         driver.open("requests");
-        inputs.put("#run-line", "put /t/c 1");
+        inputs.put("#run-line", "put /t/c classified");
         control("#requests-runCurl", TYPED_WORD);
         driver.robot().interact(((ToolPanes) driver.workspace().getCenter()).drawer()::close);
     }
@@ -238,6 +257,27 @@ class EveryProductionWriteTest extends KitWindow {
         control("#membership-ADD", TYPED_WORD);
     }
 
+    private void runCommands() {
+        long lease = cluster.grantLease(Duration.ofHours(1));
+        cluster.put("/compacted", "1");
+        for (String line : List.of(
+                "txn\n\nput /typed/a classified\ndel /compacted\n\nput /typed/other classified",
+                "compaction " + cluster.revision(),
+                "lease revoke " + Long.toHexString(lease),
+                "user add eve:classified",
+                "role add audit",
+                "role grant-permission audit --prefix read /typed/",
+                "user grant-role eve audit",
+                "curl " + cluster.url() + "/v3/auth/user/revoke -d '{\"name\":\"eve\",\"role\":\"audit\"}'",
+                "role revoke-permission audit --prefix /typed/",
+                "role delete audit",
+                "user delete eve",
+                "curl -XPUT " + cluster.url() + "/v2/keys/typed?value=classified")) {
+            inputs.put("#run-line", line);
+            action(line, TYPED_WORD, () -> driver.choose(RequestsTool.RUN));
+        }
+    }
+
     private void changeAccounts() {
         driver.open("access");
         for (String change :
@@ -258,7 +298,7 @@ class EveryProductionWriteTest extends KitWindow {
     private void edit(String key) {
         driver.reveal(key);
         driver.click("#edit");
-        driver.type("1");
+        driver.type("classified");
     }
 
     private void typeInto(String field, String text) {
@@ -283,6 +323,9 @@ class EveryProductionWriteTest extends KitWindow {
     }
 
     private void action(String what, Outcome expected, Runnable start) {
+        // The copied times are whole seconds.
+        driver.advance(Duration.ofSeconds(1));
+        received.add(new ReceivedChange(what, kit.clock().instant(), cluster.members()));
         assertThat(user().perform(what, start)).as(what).isEqualTo(expected);
         inputs.clear();
     }

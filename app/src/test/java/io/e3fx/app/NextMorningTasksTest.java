@@ -228,7 +228,7 @@ class NextMorningTasksTest extends EditorWindow {
                         "root  Write key  /limit  Applied  revision " + saved,
                         "root  Move  /limit → /max  Applied  revision " + (saved + 1),
                         "root  Run command  user add eve  Applied",
-                        "root  Run command  put /typed  Applied  revision " + (saved + 2),
+                        "root  Run command  put: /typed  Applied  revision " + (saved + 2),
                         "root  Run command  del /missing  Not changed",
                         "root  Add user  bob  Applied");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();

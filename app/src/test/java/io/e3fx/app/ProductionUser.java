@@ -138,7 +138,7 @@ record ProductionUser(KitDriver driver, TestCluster cluster, Map<String, String>
                 .toList();
     }
 
-    private static boolean isWrite(SentRequest request) {
+    static boolean isWrite(SentRequest request) {
         return switch (request.message().orElse(null)) {
             case TxnRequest _ -> !request.isReadOnlyTxn();
             case AlarmRequest alarm -> alarm.getAction() != AlarmRequest.AlarmAction.GET;

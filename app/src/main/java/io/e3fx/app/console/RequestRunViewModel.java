@@ -246,9 +246,11 @@ final class RequestRunViewModel implements AutoCloseable {
                 ready.name().equals("watch"));
         output = Optional.of(out);
         ObservedCluster cluster = members.get();
-        Retries.Call<Ran> work = () -> run(ready, cluster, out);
+        RequestLogLine logged =
+                new RequestLogLine(ready, page.session().access().separator(), texts);
+        Retries.Call<Ran> work = () -> run(ready, cluster, out, logged);
         Consumer<Ran> done = ran -> finish(ran.remarks());
-        String subject = RequestLogLine.subject(ready, page.session().access().separator());
+        String subject = logged.attempted();
         if (!ready.isStoppable()) {
             page.context()
                     .background()
@@ -264,20 +266,18 @@ final class RequestRunViewModel implements AutoCloseable {
     private record Ran(String remarks, ChangeResult result) {}
 
     /** Sends the request, writes the response to {@code out}, and describes the outcome. Blocks. */
-    private Ran run(RunPlan.Ready ready, ObservedCluster cluster, Output out)
+    private Ran run(RunPlan.Ready ready, ObservedCluster cluster, Output out, RequestLogLine logged)
             throws EtcdException, InterruptedException {
         RequestSender entry = sender.asOneEntry();
         List<String> remarks = new ArrayList<>();
-        ChangeResult.Outcome outcome;
         if (ready.command().isPresent()) {
-            TabConnection connection = new TabConnection(texts, entry, entered(), cluster, ready.effect());
+            TabConnection connection = new TabConnection(texts, entry, entered(), cluster, ready.effect(), logged);
             remarks.addAll(connection.run(ready.command().get(), out));
-            outcome = connection.outcome();
         } else {
             Scheduler clock = page.session().access().scheduler();
             long startedAt = clock.nanoTime();
             RawReply reply = entry.send(ready.request());
-            outcome = RequestLogLine.ofStatus(reply.status());
+            logged.responded(reply);
             remarks.add(texts.get(
                     "run.responded", reply.status(), clock.since(startedAt).toMillis(), reply.endpoint()));
             out.append(reply.body().getBytes(StandardCharsets.UTF_8));
@@ -288,7 +288,9 @@ final class RequestRunViewModel implements AutoCloseable {
         if (out.isFull()) {
             remarks.add(texts.get("run.full"));
         }
-        return new Ran(texts.join(remarks.stream().distinct()), RequestLogLine.result(ready.request(), outcome, entry));
+        return new Ran(
+                texts.join(remarks.stream().distinct()),
+                logged.result(entry.keys().written()));
     }
 
     private List<Endpoint> entered() {

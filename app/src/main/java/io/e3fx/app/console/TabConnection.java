@@ -2,7 +2,6 @@ package io.e3fx.app.console;
 
 import com.google.protobuf.Message;
 import io.e3fx.app.paste.TabAddresses;
-import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.requests.CommandCalls;
 import io.e3fx.app.session.requests.RequestSender;
 import io.e3fx.app.ui.Texts;
@@ -31,8 +30,8 @@ final class TabConnection implements V3Connection {
     private final List<Endpoint> entered;
     private final ObservedCluster cluster;
     private final RequestEffect approved;
+    private final RequestLogLine line;
     private final List<String> remarks = new ArrayList<>();
-    private ChangeResult.Outcome outcome = ChangeResult.Outcome.FAILED;
 
     /**
      * Creates the connection.
@@ -45,28 +44,22 @@ final class TabConnection implements V3Connection {
             RequestSender sender,
             List<Endpoint> entered,
             ObservedCluster cluster,
-            RequestEffect approved) {
+            RequestEffect approved,
+            RequestLogLine line) {
         this.texts = texts;
         this.sender = sender;
         this.calls = sender.calls().orElseThrow().calls();
         this.entered = entered;
         this.cluster = cluster;
         this.approved = approved;
+        this.line = line;
     }
 
     /** Runs the command and describes its outcome. Blocks. */
     List<String> run(EmbeddedCommand command, OutputStream out) {
         int status = command.run(this, out);
         remarks.addFirst(text(status == 0 ? "done" : "failed", status));
-        if (status == 0) {
-            outcome = ChangeResult.Outcome.APPLIED;
-        }
         return remarks;
-    }
-
-    /** How the command has ended. */
-    ChangeResult.Outcome outcome() {
-        return outcome;
     }
 
     @Override
@@ -95,6 +88,7 @@ final class TabConnection implements V3Connection {
         }
         try {
             A response = sender.send(method, request).value();
+            line.responded(new GatewayCall(method, request), response);
             List<Integer> cut = CommandCalls.truncatedAt(request, response);
             if (!cut.isEmpty()) {
                 remarks.add(cut.size() == 1 ? text("limited", cut.getFirst()) : text("limitedRanges", cut.size()));
@@ -104,10 +98,11 @@ final class TabConnection implements V3Connection {
             }
             return response;
         } catch (TooLargeException large) {
+            line.failed(large);
             throw new ClientException(large.reason(), tooMany(texts, large));
         } catch (EtcdException failure) {
+            line.failed(failure);
             if (failure.is(EtcdException.Reason.OUTCOME_UNKNOWN)) {
-                outcome = ChangeResult.Outcome.UNKNOWN;
                 remarks.add(text("unknown"));
             } else if (failure.is(FailureCause.RESPONSE_TOO_LARGE)) {
                 remarks.add(text("narrow"));

@@ -191,7 +191,12 @@ class RunPlannerTest {
     void stopsCommandThatDoesMoreThanItsPreviewShowed() {
         cluster.put("/a", "1");
         var connection = new TabConnection(
-                Texts.load(), sender.asOneEntry(), cluster.endpoints(), ObservedCluster.NOTHING, RequestEffect.READ);
+                Texts.load(),
+                sender.asOneEntry(),
+                cluster.endpoints(),
+                ObservedCluster.NOTHING,
+                RequestEffect.READ,
+                new RequestLogLine(ready("get /a"), '/', Texts.load()));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
         connection.run(ready("del /a").command().orElseThrow(), out);

@@ -271,9 +271,6 @@ class ConnectionAddressTest extends KitWindow {
         if (!driver.isUsable("#changeLog-copy")) {
             driver.click("My changes");
         }
-        if (!driver.isUsable("#changeLog-copy")) {
-            driver.click("Log");
-        }
         driver.click("#changeLog-copy");
         return FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString());
     }

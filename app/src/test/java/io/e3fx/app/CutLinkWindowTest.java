@@ -24,7 +24,6 @@ class CutLinkWindowTest extends KitWindow {
         confirmAndCut();
         driver.open("changes");
         assertThat(texts()).contains("/jobs/0   Unknown");
-        driver.click("#changes-tasks");
         assertThat(cluster.entries()).isEmpty();
         assertThat(texts())
                 .contains("100 items may have been changed")

@@ -123,10 +123,14 @@ class FinishingTasksTest extends EditorWindow {
         assertThat(values(production)).isEqualTo(Map.of("/app/db", "{\"host\":\"prod\",\"pool\":20}"));
         assertThat(production.entry("/app/db").orElseThrow().version()).isEqualTo(1);
         assertThat(get("/app/db")).contains("staging");
+        driver.open("changes");
+        driver.click("#changeLog-copy");
+        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .contains("Copy  " + cluster.endpoints().getFirst().authority() + " v3 /app/db → ", "(1 value edited)");
     }
 
     @Test
-    void copiedLogCountsTheOnlyKeyOfAnImport() throws Exception {
+    void copiedLogNamesTheOnlyKeyOfAnImport() throws Exception {
         Path file = Files.writeString(home.resolve("keys.properties"), "/app/a=1\n");
         connect();
         driver.choose(AppCommand.IMPORT);
@@ -135,11 +139,10 @@ class FinishingTasksTest extends EditorWindow {
         driver.click("#dialog-action");
 
         driver.click("My changes");
-        driver.click("Log");
         driver.click("#changeLog-copy");
 
         assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
-                .contains("  1 key  Applied");
+                .contains("Import  /app/a  Applied");
     }
 
     @Test

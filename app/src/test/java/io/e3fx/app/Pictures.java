@@ -271,8 +271,6 @@ class Pictures {
         dialog("run-curl", RequestsTool.RUN);
         tool("requests");
         tool("changes");
-        fire("#changes-tasks");
-        picture("tasks");
         events();
         fire("#tools-close");
     }
@@ -324,7 +322,7 @@ class Pictures {
         run(AppCommand.COMPARE);
         picture("compare");
         run(AppCommand.COMPARE);
-        fire("#tool-changes");
+        fire("#tool-drafts");
         picture("drafts");
         fire("#tools-close");
         put(DATABASE, theirs);

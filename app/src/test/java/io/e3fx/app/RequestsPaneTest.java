@@ -206,7 +206,7 @@ class RequestsPaneTest extends KitWindow {
         assertThat(cluster.revision()).isEqualTo(before + 1);
         driver.click("#dialog-cancel");
         driver.open("changes");
-        expect("Sent, no response");
+        expect("No response has confirmed this change");
     }
 
     @Test
@@ -216,7 +216,7 @@ class RequestsPaneTest extends KitWindow {
         run(curl("kv/put", "{ 'value': 'MQ==', 'key': 'Zm9v' }"));
         driver.click("#dialog-cancel");
         driver.open("changes");
-        expect("Sent, no response");
+        expect("No response has confirmed this change");
     }
 
     @Test

@@ -86,7 +86,7 @@ class TabWithoutDataTest extends KitWindow {
         driver.advance(Duration.ofSeconds(10));
         driver.expect("the state", () -> driver.shows(UNREACHABLE));
 
-        driver.click("My changes \u00b7 1 draft");
+        driver.click("Drafts (1)");
         driver.click("/limit");
         driver.expect(
                 "the draft", () -> !driver.isUsable("#outage") && driver.texts().contains("nine"));

@@ -79,7 +79,7 @@ class TwoAtOnceTasksTest extends EditorWindow {
         append("/db/password", "2");
         append("/db/host", "2");
         long revision = cluster.revision();
-        driver.click("#tool-changes");
+        driver.click("#tool-drafts");
         driver.click("#drafts-save-all");
         driver.expect("both changes", () -> driver.shows("db → db2") && driver.shows("pw → pw2"));
         assertFits();

@@ -28,7 +28,7 @@ class TypingWindowTest extends EditorWindow {
         driver.type("xy");
         assertThat(draft()).contains("oxyld");
         assertThat(get("/app/key")).isEqualTo("old");
-        driver.click("My changes \u00b7 1 draft");
+        driver.click("Drafts (1)");
         driver.expect("the drafts", () -> driver.count("#drafts-list .table-row-cell:filled") == 1);
     }
 

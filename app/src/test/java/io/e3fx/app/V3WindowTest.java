@@ -3,6 +3,7 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.cluster.maintenance.MaintenanceTool;
+import io.e3fx.app.console.RequestsTool;
 import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.keys.events.ObservedEvent;
 import io.e3fx.app.keys.search.Hit;
@@ -70,7 +71,10 @@ class V3WindowTest extends KitWindow {
     void changesPaneOpensKeyThatSharesItsNameWithAnUnloadedDirectory() {
         put("/a/b/c/d", "below");
         connect();
-        driver.workspace().cluster().access().create(Key.of("/a/b/c"), Bytes.of("own"), Ttl.NONE);
+        driver.choose(RequestsTool.RUN);
+        driver.enter("#run-line", "put /a/b/c own");
+        driver.click("#dialog-action");
+        driver.click("#dialog-cancel");
         driver.open("changes");
         TableView<?> changes = driver.robot().lookup("#changes-table").queryTableView();
         driver.expect("the change", () -> changes.getItems().size() == 1);

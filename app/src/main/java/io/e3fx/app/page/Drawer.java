@@ -6,8 +6,11 @@ import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -101,6 +104,12 @@ public final class Drawer extends BorderPane {
         panes.put(id, pane);
         names.getChildren().add(button);
         return button.textProperty();
+    }
+
+    /** Shows a pane's button only while the condition holds, or the pane is open. */
+    public void offerWhen(String id, ObservableValue<Boolean> condition) {
+        ToggleButton button = Objects.requireNonNull(panes.get(id)).button();
+        Nodes.shownWhen(button, button.selectedProperty().or(BooleanExpression.booleanExpression(condition)));
     }
 
     /** Adds a control to the right end of the bar. */

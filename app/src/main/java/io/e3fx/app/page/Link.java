@@ -2,6 +2,7 @@ package io.e3fx.app.page;
 
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
+import io.e3fx.keyspace.task.WrittenKeys;
 import java.util.List;
 
 /**
@@ -30,6 +31,9 @@ public sealed interface Link {
 
     /** A link to the preview that precedes restoring keys from a snapshot. */
     record Restore(ShownCluster snapshot, List<TreePath> paths) implements Link {}
+
+    /** A link to the preview that restores the keys of an earlier change, which has this name. */
+    record RestoreChange(WrittenKeys keys, String name) implements Link {}
 
     /** A link to a comparison that would change the cluster which opens it. The directories are as typed. */
     record Compare(ShownCluster source, String sourceDirectory, String targetDirectory) implements Link {}

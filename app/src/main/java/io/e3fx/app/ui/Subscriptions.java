@@ -3,6 +3,7 @@ package io.e3fx.app.ui;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
+import javafx.beans.Observable;
 import javafx.beans.value.ObservableValue;
 import javafx.util.Subscription;
 
@@ -24,9 +25,12 @@ public final class Subscriptions implements AutoCloseable {
     }
 
     /** Runs the action now and after each change of any value. */
-    public void onChange(Runnable action, ObservableValue<?>... values) {
-        for (ObservableValue<?> value : values) {
-            add(value.subscribe((_, _) -> action.run()));
+    public void onChange(Runnable action, Observable... values) {
+        for (Observable value : values) {
+            add(
+                    value instanceof ObservableValue<?> single
+                            ? single.subscribe((_, _) -> action.run())
+                            : value.subscribe(action));
         }
         action.run();
     }

@@ -14,7 +14,9 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.EtcdException;
 import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
@@ -137,7 +139,10 @@ final class ClusterSide implements ComparisonSide {
     }
 
     @Override
-    public Optional<String> describeMissing() {
+    public Optional<String> describe(EtcdException failure) {
+        if (!Planner.isMissing(failure)) {
+            return Optional.empty();
+        }
         ShownCluster there = cluster.getValue();
         String keyspace = access(there).has(Trait.TEXT_PATHS) ? "v2" : "v3";
         return Optional.of(texts.get(

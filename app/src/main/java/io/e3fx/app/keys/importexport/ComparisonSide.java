@@ -3,6 +3,7 @@ package io.e3fx.app.keys.importexport;
 import io.e3fx.app.keys.operations.Preview;
 import io.e3fx.app.keys.operations.PreviewDialog;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.EtcdException;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.tree.TreePlanner;
@@ -57,8 +58,8 @@ interface ComparisonSide {
         return false;
     }
 
-    /** Says where the source was not found, if that tells more than the failure does. */
-    default Optional<String> describeMissing() {
+    /** Explains a failure to read the source, if that tells more than its general message. */
+    default Optional<String> describe(EtcdException failure) {
         return Optional.empty();
     }
 

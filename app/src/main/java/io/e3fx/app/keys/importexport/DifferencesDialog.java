@@ -13,10 +13,11 @@ import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.Plan;
-import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
+import io.e3fx.launcher.cli.command.TargetOptions.Target;
+import io.e3fx.snapshot.recovery.RecoveryReport.Source;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
@@ -147,7 +148,7 @@ final class DifferencesDialog extends PreviewDialog {
     @Override
     protected String describe(EtcdException failure) {
         scope = initialScope;
-        return side.describeMissing().filter(_ -> Planner.isMissing(failure)).orElseGet(() -> super.describe(failure));
+        return side.describe(failure).orElseGet(() -> super.describe(failure));
     }
 
     @Override

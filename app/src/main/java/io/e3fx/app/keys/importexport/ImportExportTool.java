@@ -74,6 +74,10 @@ public final class ImportExportTool implements Tool {
             panes.showKeys();
             restore(link.snapshot(), link.paths());
         });
+        panes.onLink(
+                Link.RestoreChange.class,
+                link -> show(new ChangeSide(page, link.keys(), link.name()), Scope.BOTH, Activity.RESTORE)
+                        .preview());
         page.scope().add(copying::cancel);
         panes.onLink(Link.CopyPuts.class, link -> copyPuts(KeyScope.of(link.selection())));
         panes.onLink(Link.ImportInto.class, link -> importFile(Optional.of(link.directory())));

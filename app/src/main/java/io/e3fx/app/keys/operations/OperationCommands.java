@@ -194,7 +194,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     /** Runs a plan that lacks a part of its source. The result is a warning that ends with {@code omitted}, if not empty. */
-    public void run(TaskLabel label, Plan plan, String omitted, Runnable whenAllDone) {
+    public void run(TaskLabel named, Plan plan, String omitted, Runnable whenAllDone) {
+        // The source's name would otherwise suggest that its values were written.
+        TaskLabel label = named.hasSource() && plan.editedCount() > 0
+                ? new TaskLabel(named.activity(), page.text("tasks.edited", named.subject(), plan.editedCount()))
+                : named;
         page.safeguard()
                 .beforeWriting(
                         plan.size().growth(),
@@ -466,7 +470,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
             TransferDialog.Request request, Plan plan, TreePath destination, TreePath target, EarlyTyping typing) {
         TaskLabel label = new TaskLabel(
                 request.activity(),
-                request.sources().getFirst()
+                request.clusters().map(both -> both.source() + " ").orElse("")
+                        + request.sources().getFirst()
                         + (request.isDestinationFullPath() ? " \u2192 " : ", \u2026 \u2192 ")
                         + request.clusters().map(both -> both.target() + " ").orElse("")
                         + destination);

@@ -2,12 +2,11 @@ package io.e3fx.app.keys.undo;
 
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.session.connection.ShownErrors;
-import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ChangeText;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
@@ -18,9 +17,8 @@ import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.JournalEntry;
-import io.e3fx.keyspace.undo.LoggedEntry;
-import java.time.Duration;
 import java.util.Comparator;
+import java.util.Optional;
 
 /** Localized descriptions of changes, tasks and failures. Immutable. */
 public final class ChangeTexts {
@@ -35,37 +33,55 @@ public final class ChangeTexts {
         this.separator = separator;
     }
 
-    /** Describes the action of a journal entry, without the path. */
-    String action(JournalEntry entry) {
-        TaskLabel.Activity activity = entry.label().activity();
-        return activity == TaskLabel.Activity.WRITE || activity == TaskLabel.Activity.REQUEST
-                ? kind(entry.items().getLast().change().kind())
-                : texts.get("activity." + activity + ".done");
+    /** Describes one key of a journal entry. May be slow. */
+    String item(JournalEntry.Item item) {
+        String kind = texts.get("change." + item.change().kind());
+        String state = switch (item.state()) {
+            case DONE -> kind;
+            case UNDONE -> kind + ", " + texts.get("changes.state.undone");
+            case REJECTED -> kind + ", " + texts.get("changes.state.rejected");
+            case NOT_APPLIED -> texts.get("changes.state.notApplied");
+            case UNKNOWN -> texts.get("changeLog.outcome.UNKNOWN");
+        };
+        String summary = EntryPane.values(item.change())
+                .filter(_ -> item.change().kind() == Change.Kind.VALUE_CHANGED)
+                .map(both -> "   " + ChangeText.between(both.before(), both.after(), texts))
+                .orElse("");
+        return key(item.change().key()) + "   " + state + summary;
     }
 
-    /** May be slow. */
-    String summary(ChangeSummaries.Values values) {
-        return ChangeText.between(values.before(), values.after(), texts);
-    }
-
-    String kind(Change.Kind kind) {
-        return texts.get("change." + kind);
-    }
-
-    /**
-     * Returns a label that says whether the entry is unfinished, was undone, was partly undone or had its undo rejected;
-     * empty if none of these applies.
-     */
-    String state(JournalEntry entry) {
-        if (entry instanceof LoggedEntry run && (run.isBusy() || run.summary().canContinue())) {
-            return texts.get("changes.state." + run.summary().phase());
+    /** Names the TTL before and after a change; empty if neither is known. */
+    String ttls(Change change) {
+        Optional<String> before = change.before().flatMap(Stored::ttl).map(texts::duration);
+        Optional<String> after = change.after().flatMap(Stored::ttl).map(texts::duration);
+        if (before.isPresent() && after.isPresent()) {
+            return texts.get("changes.ttl", before.get() + " \u2192 " + after.get());
         }
+        return after.map(ttl -> texts.get("changes.ttl", ttl))
+                .or(() -> before.map(ttl -> texts.get("changes.ttl.before", ttl)))
+                .orElse("");
+    }
+
+    /** Says whether the entry was undone, was partly undone or had its undo rejected; empty if none of these applies. */
+    String undoState(JournalEntry entry) {
         boolean isUndone = entry.hasAny(JournalEntry.State.UNDONE);
         boolean isDone = entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REJECTED);
         if (isUndone) {
             return texts.get(isDone ? "changes.state.partly" : "changes.state.undone");
         }
         return entry.hasAny(JournalEntry.State.REJECTED) ? texts.get("changes.state.rejected") : "";
+    }
+
+    String progress(Task.State.Running task) {
+        if (task.isCancelling()) {
+            return texts.get("tasks.ending");
+        }
+        boolean isLogging = task.totalCount() == 0 && task.doneCount() > 0;
+        return texts.get(isLogging ? "tasks.logging" : "tasks.progress", task.doneCount(), task.totalCount());
+    }
+
+    String rejection(UndoRejection reason) {
+        return texts.get("undoRejection." + reason);
     }
 
     /** Returns the title of a running task. */
@@ -162,7 +178,7 @@ public final class ChangeTexts {
             case TaskFailure.UnknownTtl _ -> texts.get("taskFailure.unknownTtl");
             case TaskFailure.Permanent _ -> texts.get("taskFailure.permanent");
             case TaskFailure.LostBytes _ -> texts.get("ttl.lost");
-            case TaskFailure.Impossible(var _, UndoRejection blocker) -> texts.get("undoRejection." + blocker);
+            case TaskFailure.Impossible(var _, UndoRejection blocker) -> rejection(blocker);
         };
     }
 
@@ -181,17 +197,6 @@ public final class ChangeTexts {
         return texts.get("blocked." + blocked.reason(), blocked.cause().toString(separator));
     }
 
-    static Icon icon(JournalEntry entry) {
-        return switch (entry.label().activity()) {
-            case WRITE, REQUEST -> icon(entry.items().getLast().change().kind());
-            case DELETE -> Icon.DELETE;
-            case TTL -> Icon.CLOCK;
-            case REPLACE -> Icon.EDIT;
-            case RESTORE -> Icon.HISTORY;
-            case MOVE, COPY, COMPARE, FILES, UNDO, REDO -> Icon.COPY;
-        };
-    }
-
     static Icon icon(Change.Kind kind) {
         return switch (kind) {
             case KEY_CREATED -> Icon.ADD_KEY;
@@ -201,18 +206,6 @@ public final class ChangeTexts {
             case KEY_DELETED, DIRECTORY_DELETED -> Icon.DELETE;
             case NO_RESPONSE -> Icon.WARNING;
         };
-    }
-
-    String duration(Duration duration) {
-        return texts.duration(duration);
-    }
-
-    String get(String name, Object... arguments) {
-        return texts.get(name, arguments);
-    }
-
-    Controls controls(String feature) {
-        return new Controls(texts, feature);
     }
 
     String key(Key key) {

@@ -1,196 +1,344 @@
 package io.e3fx.app.keys.undo;
 
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.page.Availability.Need;
+import io.e3fx.app.page.Link;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.ui.Controls;
-import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Table;
-import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.TextAction;
 import io.e3fx.app.ui.diff.ChangeSummaries;
-import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Retries;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.run.Pass;
+import io.e3fx.keyspace.run.RunSummary;
+import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.undo.Change;
-import io.e3fx.keyspace.undo.Journal;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.LoggedEntry;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiPredicate;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.SplitPane;
+import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.OverrunStyle;
+import javafx.scene.control.ProgressBar;
+import javafx.scene.control.SelectionMode;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.StackPane;
+import javafx.scene.layout.Region;
 
-/** Lists the changes made in this app, newest first, with their previous values and buttons for undo and redo. */
-public final class ChangesView extends BorderPane implements AutoCloseable {
+/** Lists what the user has changed through the page's connection, newest first, beside the details of one change. */
+final class ChangesView extends BorderPane {
 
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
-    private static final KeyCombination UNDO = KeyCombination.valueOf("Shortcut+Z");
-    private static final KeyCombination REDO = KeyCombination.valueOf("Shortcut+Y");
-    private static final KeyCombination REDO_ALTERNATIVE = KeyCombination.valueOf("Shortcut+Shift+Z");
+    private static final double TIME_WIDTH = 90;
+    private static final double DATE_AND_TIME_WIDTH = 170;
 
-    public interface Actions extends EntryPane.Actions {
-        /** Undoes or redoes the journal entry with the given number. */
-        void undoOrRedo(long number, Direction direction);
-
-        /** Undoes the latest change, or redoes the most recently undone one. */
-        void undoOrRedoNext(Direction direction);
-
-        /** Continues an interrupted or cancelled run. */
-        void resume(LoggedEntry entry);
+    private enum Period {
+        TODAY,
+        ALL
     }
 
-    private final Actions actions;
+    /** A row with all that its cells show, so that the table redraws only what has changed. */
+    private record Shown(ChangeRow row, boolean canUndo, String state, Optional<Pass> unfinished, boolean isRunning) {
+        boolean hasState() {
+            return isRunning || !state.isEmpty();
+        }
+    }
 
-    private final Table<JournalEntry> table;
+    private final Page page;
+    private final ChangesViewModel model;
+    private final TasksViewModel tasks;
+    private final UndoCommands commands;
+    private final ChangeTexts texts;
+    private final LineTexts lines;
+    private final Controls ui;
+    private final Controls log;
+    private final ObjectProperty<Period> period = new SimpleObjectProperty<>(Period.TODAY);
+    private final ObservableValue<Boolean> isShown = Nodes.onScreen(this);
+    private final Table<Shown> table;
     private final EntryPane details;
-    private final Predicate<JournalEntry> hasState;
-    private final ChangeSummaries<JournalEntry> summaries;
-    private final EmptyState empty = new EmptyState();
+    private final ChangeSummaries<ChangeRow> summaries;
     private final Button undo;
     private final Button redo;
-    private final Button resume;
-    private BiPredicate<Long, Direction> isAllowed = (_, _) -> true;
-    private boolean isReplacingRows;
-    private final Subscriptions subscriptions = new Subscriptions();
+    private final Button copy;
+    private final Label problem;
 
-    /**
-     * Creates the view.
-     *
-     * @param comparison shows the diff of a changed value; closed with this view
-     */
-    public ChangesView(UndoViewModel model, ChangeTexts texts, Actions actions, ComparisonView comparison) {
-        this.actions = actions;
-        hasState = entry -> !texts.state(entry).isEmpty();
-
+    ChangesView(
+            Page page,
+            ChangesViewModel model,
+            TasksViewModel tasks,
+            UndoCommands commands,
+            ChangeTexts texts,
+            Consumer<Link> follow) {
+        this.page = page;
+        this.model = model;
+        this.tasks = tasks;
+        this.commands = commands;
+        this.texts = texts;
+        lines = new LineTexts(
+                page.context().texts(),
+                page.session().access().separator(),
+                page.cluster().localCluster().isPresent());
+        ui = page.controls("changes");
+        log = page.controls("changeLog");
         getStyleClass().add("changes");
-        Controls ui = texts.controls("changes");
         undo = ui.button("undo", Icon.REVERT, () -> undoOrRedo(Direction.UNDO));
         redo = ui.button("redo", Icon.RESTART, () -> undoOrRedo(Direction.REDO));
         List.of(undo, redo).forEach(Nodes::ignoreDoubleClicks);
-        resume = ui.button("continue", () -> resumable().ifPresent(actions::resume));
-        details = new EntryPane(texts, actions, comparison, model.background());
-        table = ui.table("table", "accessible");
-        var edits = new ChangeSummaries.Source<JournalEntry>(
-                () -> table.visibleRows().stream().filter(ChangesView::isEdit).toList(),
-                entry -> List.of(entry.number(), entry.revision()),
-                ChangesView::valuesOf,
-                table::redraw);
-        summaries = new ChangeSummaries<>(edits, Duration.ZERO, model.background(), ui.texts());
-        table.column("time", 95, entry -> TIME.format(entry.at().atZone(ZoneId.systemDefault())))
-                .column(
-                        "action",
-                        330,
-                        entry -> (isEdit(entry) ? summaries.of(entry) : Optional.<String>empty())
-                                .orElseGet(() -> texts.action(entry)),
-                        (cell, entry) -> cell.setGraphic(ChangeTexts.icon(entry).view()))
-                .keyColumn("key", 200, entry -> entry.label().subject())
-                .column("count", 75, entry -> entry.isBusy() ? "" : Texts.number(entry.stepCount()))
-                .revisionColumn("index", entry -> entry.revision() == 0 ? "" : Texts.number(entry.revision()))
-                .column("state", 135, texts::state);
         undo.setTooltip(new Tooltip(ui.text("remark")));
-        HBox bar = Nodes.row("tool-head", undo, redo, resume);
+        table = ui.table("table", "accessible");
+        copy = log.button("copy", Icon.COPY, () -> copy(table.getItems()));
+        problem = log.label("problem", "footer-text");
+        details = new EntryPane(page, model, texts, lines, follow);
+        var edits = new ChangeSummaries.Source<ChangeRow>(
+                () -> table.visibleRows().stream()
+                        .map(Shown::row)
+                        .filter(row -> edit(row).isPresent())
+                        .toList(),
+                ChangeRow::id,
+                this::values,
+                table::redraw);
+        summaries = new ChangeSummaries<>(edits, Duration.ZERO, page.context().background(), ui.texts());
+        page.scope().add(summaries::close);
+        addColumns();
 
-        SplitPane split = Nodes.masterDetail(table, Nodes.scrolling(details), 0.68);
+        Node periods = Nodes.segmented(List.of(Period.values()), period, shown -> {
+            ToggleButton button = new ToggleButton(log.text(shown.name()));
+            button.getStyleClass().add(Styles.SMALL);
+            return log.id(shown.name(), button);
+        });
+        HBox bar = Nodes.row("tool-head", undo, redo, periods, copy);
+        bar.getChildren().forEach(control -> Nodes.unshrinkable((Region) control));
+        bar.getChildren().add(Nodes.truncating(problem));
+        BorderPane list = new BorderPane(table, bar, null, null, null);
+        list.setMinSize(0, 0);
         setMinHeight(0);
-        empty.display(Icon.HISTORY, texts.get("changes.empty.title"), texts.get("changes.empty.sentence"));
-        setTop(bar);
-        setCenter(new StackPane(split, empty));
-        addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
-        subscriptions.add(model.journalProperty().subscribe(this::show));
-        subscriptions.onChange(this::showSelected, table.selectedProperty());
+        setCenter(Nodes.masterDetail(list, details, 0.62));
+        page.scope().watch(isShown, model::setShown);
+        model.onChange(this::show);
+        page.scope().onChange(this::show, period, isShown);
+        page.scope()
+                .onChange(
+                        this::showSelected,
+                        table.selectedProperty(),
+                        page.availability().denial(Need.PUT));
     }
 
-    @Override
-    public void close() {
-        subscriptions.close();
-        summaries.close();
-        details.close();
+    private void addColumns() {
+        table.column("time", TIME_WIDTH, shown -> lines.time(shown.row().line(), !isToday(shown.row())))
+                .column("action", 160, shown -> lines.action(shown.row().line()), (cell, shown) -> {
+                    cell.setContentDisplay(ContentDisplay.RIGHT);
+                    cell.setGraphic(shown.canUndo() ? Icon.REVERT.view() : null);
+                })
+                .column("subject", 380, shown -> target(shown.row()), (cell, shown) -> {
+                    boolean isOneKey = shown.row().line().keys().count() == 1;
+                    cell.setTextOverrun(isOneKey ? OverrunStyle.CENTER_ELLIPSIS : OverrunStyle.ELLIPSIS);
+                })
+                .atLeast(140)
+                .column("state", 190, Shown::state, this::decorateState)
+                .atLeast(170)
+                .identifiedBy(shown -> shown.row().id())
+                .onDoubleClick(_ -> details.open());
+        table.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
+        table.addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
     }
 
-    private static boolean isEdit(JournalEntry entry) {
-        return !entry.isBusy() && entry.items().size() == 1;
+    private String target(ChangeRow row) {
+        Optional<String> summary = edit(row).flatMap(_ -> summaries.of(row));
+        return lines.target(row.line()) + summary.map("   "::concat).orElse("");
     }
 
-    private static Retries.Call<Optional<ChangeSummaries.Values>> valuesOf(JournalEntry entry) {
-        return () -> EntryPane.read(entry, 0)
+    /** Returns the row's entry if that has changed one key. */
+    private Optional<JournalEntry> edit(ChangeRow row) {
+        return model.entry(row).filter(entry -> !entry.isBusy() && entry.items().size() == 1);
+    }
+
+    private Retries.Call<Optional<ChangeSummaries.Values>> values(ChangeRow row) {
+        Optional<JournalEntry> entry = edit(row);
+        return () -> entry.flatMap(found -> EntryPane.read(found, 0))
                 .filter(change -> change.kind() == Change.Kind.VALUE_CHANGED)
                 .flatMap(EntryPane::values);
     }
 
-    /** Shows the journal and selects its newest entry, unless the user has selected an older one. */
-    private void show(Journal journal) {
-        Optional<Long> other = table.getSelectionModel().getSelectedIndex() > 0
-                ? table.selected().map(JournalEntry::number)
-                : Optional.empty();
-        // Replacing the rows clears the selection for a moment, which must not reload the details.
-        isReplacingRows = true;
-        table.getItems().setAll(journal.entries().reversed());
-        other.flatMap(journal::entry)
-                .ifPresentOrElse(
-                        table.getSelectionModel()::select,
-                        () -> table.getSelectionModel().selectFirst());
-        isReplacingRows = false;
-        Nodes.show(empty, journal.entries().isEmpty());
-        table.getColumns().getLast().setVisible(journal.entries().stream().anyMatch(hasState));
+    private void decorateState(Labeled cell, Shown shown) {
+        cell.setContentDisplay(ContentDisplay.RIGHT);
+        if (shown.isRunning()) {
+            cell.setGraphic(progress(shown.row()));
+        }
+        shown.unfinished().ifPresent(pass -> {
+            Button resume =
+                    ui.button("continue", () -> model.resumable(shown.row()).ifPresent(commands::resume), "row-action");
+            resume.setText(ui.texts().variant(pass.name()).get("changes.continue"));
+            cell.setGraphic(resume);
+        });
+    }
+
+    private Node progress(ChangeRow row) {
+        ObservableValue<Task.State.Running> state = Bindings.createObjectBinding(
+                () -> model.progress(row).orElse(new Task.State.Running(0, 0, true)), tasks.tasks());
+        ProgressBar bar = new ProgressBar();
+        bar.setMouseTransparent(true);
+        bar.progressProperty()
+                .bind(state.map(now -> now.totalCount() == 0
+                        ? ProgressBar.INDETERMINATE_PROGRESS
+                        : (double) now.doneCount() / now.totalCount()));
+        Button stop = ui.button("stop", () -> tasks.cancel(row.task()), "row-action");
+        stop.disableProperty().bind(state.map(Task.State.Running::isCancelling));
+        return Nodes.row("task-line", bar, Nodes.unshrinkable(stop));
+    }
+
+    /** Shows the rows, and selects the newest change unless the user has selected another. */
+    private void show() {
+        if (!isShown.getValue()) {
+            return;
+        }
+        boolean isFollowing = table.selected().equals(newestChange());
+        List<ChangeRow> all = model.rows();
+        table.setRows(all.stream()
+                .filter(row -> period.get() == Period.ALL || isToday(row) || isPending(row))
+                .map(this::shown)
+                .toList());
+        boolean hasSeveralSelected =
+                table.getSelectionModel().getSelectedIndices().size() > 1;
+        if ((isFollowing || table.selected().isEmpty()) && !hasSeveralSelected) {
+            newestChange()
+                    .filter(newest -> !table.selected().equals(Optional.of(newest)))
+                    .ifPresent(newest -> table.getSelectionModel()
+                            .clearAndSelect(table.getItems().indexOf(newest)));
+        }
+        boolean hasDates = !table.getItems().isEmpty()
+                && !isToday(table.getItems().getLast().row());
+        table.getColumns().getFirst().setMinWidth(hasDates ? DATE_AND_TIME_WIDTH : TIME_WIDTH);
+        table.getColumns().getFirst().setMaxWidth(hasDates ? DATE_AND_TIME_WIDTH : TIME_WIDTH);
+        table.getColumns().getLast().setVisible(table.getItems().stream().anyMatch(Shown::hasState));
+        table.empty().display(Icon.HISTORY, log.text("empty." + period.get()), log.text("empty.sentence", all.size()));
+        copy.setDisable(table.getItems().isEmpty());
+        problem.setText(
+                model.problem().map(found -> log.text("problem." + found)).orElse(""));
         showSelected();
     }
 
-    void setAllowed(BiPredicate<Long, Direction> now) {
-        isAllowed = now;
-        showSelected();
+    /** After an undo the selection stays on its change, so that Redo has the same target. */
+    private Optional<Shown> newestChange() {
+        return table.getItems().stream()
+                .filter(shown -> !shown.row().isUndoOrRedo())
+                .findFirst();
+    }
+
+    private boolean isToday(ChangeRow row) {
+        ZoneId zone = ZoneId.systemDefault();
+        return !LocalDate.ofInstant(row.line().at(), zone)
+                .isBefore(LocalDate.ofInstant(page.context().clock().instant(), zone));
+    }
+
+    private boolean isPending(ChangeRow row) {
+        return model.progress(row).isPresent() || model.resumable(row).isPresent();
+    }
+
+    private Shown shown(ChangeRow row) {
+        if (model.progress(row).isPresent()) {
+            return new Shown(row, false, "", Optional.empty(), true);
+        }
+        boolean canUndo = model.entry(row)
+                .filter(entry -> entry.isUndoable() && !entry.isBusy() && entry.hasAny(JournalEntry.State.DONE))
+                .isPresent();
+        return new Shown(
+                row,
+                canUndo,
+                state(row),
+                model.resumable(row).map(run -> run.summary().pass()),
+                false);
+    }
+
+    /** A plain success has no state. */
+    private String state(ChangeRow row) {
+        Optional<RunSummary> unfinished = model.resumable(row).map(LoggedEntry::summary);
+        String undone = model.entry(row).map(texts::undoState).orElse("");
+        if (unfinished.isEmpty() && !undone.isEmpty()) {
+            return undone;
+        }
+        Optional<TaskReport> report = unfinished.map(RunSummary::report).or(() -> model.report(row));
+        ChangeResult.Outcome outcome =
+                report.map(ChangeResult::outcome).orElse(row.line().outcome());
+        if (report.isPresent() && (unfinished.isPresent() || outcome == ChangeResult.Outcome.PARTIAL)) {
+            return ui.text("state.part", report.get().doneCount(), report.get().totalCount());
+        }
+        return outcome == ChangeResult.Outcome.APPLIED ? "" : lines.outcome(outcome);
     }
 
     private void showSelected() {
-        if (isReplacingRows) {
-            return;
-        }
-        Optional<JournalEntry> selected = table.selected();
-        details.show(selected);
-        Nodes.show(resume, resumable().isPresent());
-        undo.setDisable(selected.filter(entry -> isAllowed.test(entry.number(), Direction.UNDO))
-                .filter(entry -> entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REJECTED))
-                .isEmpty());
-        redo.setDisable(selected.filter(entry -> isAllowed.test(entry.number(), Direction.REDO))
-                .filter(entry -> entry.hasAny(JournalEntry.State.UNDONE))
-                .isEmpty());
+        details.show(table.selected().map(Shown::row));
+        undo.setDisable(target(Direction.UNDO).isEmpty());
+        redo.setDisable(target(Direction.REDO).isEmpty());
+    }
+
+    /** Returns the entry of the only selected row, if it can be undone or redone now. */
+    private Optional<JournalEntry> target(Direction direction) {
+        return table.selected()
+                .filter(_ -> table.getSelectionModel().getSelectedIndices().size() <= 1)
+                .flatMap(shown -> model.entry(shown.row()))
+                .filter(entry -> commands.allows(entry.number(), direction))
+                .filter(entry -> direction == Direction.REDO
+                        ? entry.hasAny(JournalEntry.State.UNDONE)
+                        : entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REJECTED));
     }
 
     private void undoOrRedo(Direction direction) {
-        table.selected().ifPresent(entry -> actions.undoOrRedo(entry.number(), direction));
+        target(direction).ifPresent(entry -> commands.undoOrRedo(entry.number(), direction));
     }
 
     private void pressed(KeyEvent press) {
-        if (press.getTarget() instanceof javafx.scene.control.TextInputControl) {
+        Optional<Shown> selected = table.selected();
+        if (selected.isEmpty() || !table.equals(press.getTarget())) {
             return;
         }
-        if (UNDO.match(press)) {
-            actions.undoOrRedoNext(Direction.UNDO);
-            press.consume();
-        } else if (REDO.match(press) || REDO_ALTERNATIVE.match(press)) {
-            actions.undoOrRedoNext(Direction.REDO);
-            press.consume();
-        } else if (press.getCode() == KeyCode.ENTER && table.equals(press.getTarget())) {
-            details.openKey();
-            press.consume();
+        boolean cancels = Shortcuts.isDelete(press) || press.getCode() == KeyCode.ESCAPE;
+        if (TextAction.of(press).equals(Optional.of(TextAction.COPY))) {
+            copy(table.getSelectionModel().getSelectedItems());
+        } else if (press.getCode() == KeyCode.ENTER) {
+            details.open();
+        } else if (cancels && selected.get().isRunning()) {
+            tasks.cancel(selected.get().row().task());
+        } else {
+            return;
         }
+        press.consume();
     }
 
-    private Optional<LoggedEntry> resumable() {
-        return table.selected()
-                .filter(LoggedEntry.class::isInstance)
-                .map(LoggedEntry.class::cast)
-                .filter(entry -> entry.summary().canContinue());
+    /** Copies the lines oldest first, below the name of the cluster. */
+    private void copy(List<Shown> rows) {
+        String text = rows.reversed().stream()
+                .sorted(Comparator.comparing(shown -> shown.row().line().at()))
+                .map(shown -> lines.copied(shown.row().line(), outcome(shown)) + "\n")
+                .collect(Collectors.joining());
+        String heading = log.text("heading", page.host().tabName(page.cluster()));
+        page.host().copy(heading + "\n" + text, log.text("copied", rows.size()));
+    }
+
+    private String outcome(Shown shown) {
+        return shown.isRunning()
+                ? ui.text("state.RUNNING")
+                : lines.outcome(shown.row().line().outcome());
     }
 }

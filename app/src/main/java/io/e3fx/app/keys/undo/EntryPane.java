@@ -2,121 +2,146 @@ package io.e3fx.app.keys.undo;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.copyas.RequestText.Program;
-import io.e3fx.app.format.ByteKind;
-import io.e3fx.app.format.JsonEscapes;
-import io.e3fx.app.ui.Background;
+import io.e3fx.app.page.CopyCommands;
+import io.e3fx.app.page.Link;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.session.changes.LoggedChange;
 import io.e3fx.app.ui.Controls;
-import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PagedList;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Stored;
-import io.e3fx.client.kv.Write;
-import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.run.RunSummary;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.LoggedEntry;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.TextArea;
-import javafx.scene.control.ToggleButton;
-import javafx.scene.layout.HBox;
+import javafx.scene.control.MenuItem;
+import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** Lists the changes of a journal entry, and shows the values before and after the selected change. */
-public final class EntryPane extends VBox implements AutoCloseable {
+/** Shows the keys of one change, the diff of the selected key, and how the change can be taken back. */
+final class EntryPane extends VBox {
 
-    public interface Actions {
-        /** Reveals the key in the main window. */
-        void open(Change change);
+    private static final double ROW_HEIGHT = 24;
 
-        void copyValue(Bytes value);
-
-        /** Copies a request to the clipboard as a command line for the given program. */
-        void copyAs(Write request, Program program);
-    }
-
-    /** The maximum displayed length of a value. Longer values are truncated, because they would make the pane slow. */
-    private static final int SHOWN_CHARACTERS = 20_000;
+    /** The most that the list takes of the height, above a diff. */
+    private static final double MAX_SHARE_ABOVE_DIFF = 0.3;
 
     private record Line(String text, Icon icon) {}
 
+    /**
+     * What the list shows: the skipped keys, and then those of the entry, or else those that the line names.
+     *
+     * @param entry absent while the task runs, because it then changes many times a second
+     */
+    private record Content(ChangeRow row, List<TaskFailure> failures, Optional<JournalEntry> entry) {
+        List<Key> named() {
+            return row.line().keys().named();
+        }
+
+        int size() {
+            int unnamed = row.line().keys().namesAll() ? 0 : 1;
+            return failures.size() + entry.map(found -> found.items().size()).orElse(named().size() + unnamed);
+        }
+    }
+
+    private final Page page;
+    private final ChangesViewModel model;
     private final ChangeTexts texts;
-    private final Actions actions;
-    private final Background background;
+    private final LineTexts lineTexts;
+    private final Consumer<Link> follow;
+    private final Controls ui;
     private final Latest reading;
     private final ListView<Integer> items;
-    private final MenuButton copyAs;
-    private final ToggleButton compare = new ToggleButton();
+    private final Label note;
+    private final Label facts;
+    private final Button restore;
+    private final MenuButton copy;
     private final ComparisonView comparison;
-    private final Side before;
-    private final Side after;
-    private final HBox sides;
-    private Optional<JournalEntry> shown = Optional.empty();
+    private Optional<Content> shown = Optional.empty();
     private Optional<PagedList<Line>> lines = Optional.empty();
     private Optional<Change> change = Optional.empty();
 
-    EntryPane(ChangeTexts texts, Actions actions, ComparisonView comparison, Background background) {
-        this.background = background;
-        reading = new Latest(background);
+    EntryPane(Page page, ChangesViewModel model, ChangeTexts texts, LineTexts lineTexts, Consumer<Link> follow) {
+        this.page = page;
+        this.model = model;
         this.texts = texts;
-        this.actions = actions;
-        this.comparison = comparison;
-        getStyleClass().add("entry-pane");
-        setMinWidth(260);
-        Controls ui = texts.controls("changes");
-        items = ui.list("items", this::draw);
-        items.setFixedCellSize(28);
-        items.setPrefHeight(110);
-        items.setMinHeight(60);
-        before = new Side("changes.before");
-        after = new Side("changes.after");
-        sides = Nodes.grow(new HBox(before, after));
-        sides.getStyleClass().add("entry-sides");
-        copyAs = ui.id("copy-as", ui.named("copyAs", new MenuButton(), Styles.SMALL));
-        for (Program program : Program.values()) {
-            copyAs.getItems().add(Nodes.menuItem(ui.text("copyAs." + program), () -> copyAs(program)));
-        }
-        ui.named("compare", compare, Styles.SMALL).setOnAction(_ -> showItem());
-        compare.setSelected(true);
-        comparison.omitSummary();
+        this.lineTexts = lineTexts;
+        this.follow = follow;
+        ui = page.controls("changes");
+        reading = new Latest(page.context().background());
+        page.scope().add(reading::cancel);
+        comparison = new ComparisonView(page.context().background(), ui.texts());
+        comparison.showOnlyLines();
+        comparison.setMinHeight(0);
+        comparison.setPrefHeight(0);
         VBox.setVgrow(comparison, Priority.ALWAYS);
-        HBox footer = new HBox(compare, Nodes.spacer(), copyAs);
-        footer.getStyleClass().add("entry-foot");
-        getChildren().addAll(items, sides, comparison, footer);
-        items.getSelectionModel().selectedItemProperty().subscribe(_ -> readItem());
+        page.scope().add(comparison::close);
+        items = ui.list("items", this::draw);
+        items.setFixedCellSize(ROW_HEIGHT);
+        items.setMinHeight(0);
+        items.setPrefHeight(0);
+        VBox.setVgrow(items, Priority.ALWAYS);
+        Nodes.onKey(items, KeyCode.ENTER, this::revealKey);
+        items.getSelectionModel().selectedItemProperty().subscribe((_, _) -> readItem());
+        note = ui.id("note", Nodes.paragraph("", "entry-note"));
+        facts = Nodes.truncating(ui.label("facts", "footer-text"));
+        restore = ui.button("restore", Icon.HISTORY, this::restore);
+        copy = ui.id("copy", ui.named("copy", new MenuButton(), Styles.SMALL));
+        getStyleClass().add("entry-pane");
+        setMinSize(260, 0);
+        // Toasts cover the bottom of the pane.
+        Node head =
+                Nodes.row("tool-head", facts, Nodes.spacer(), Nodes.unshrinkable(restore), Nodes.unshrinkable(copy));
+        getChildren().addAll(head, items, comparison, note);
+        heightProperty().subscribe(this::fitList);
+        showItem();
     }
 
-    void show(Optional<JournalEntry> entry) {
-        int selected = items.getSelectionModel().getSelectedIndex();
-        boolean isSame = entry.map(JournalEntry::number).equals(shown.map(JournalEntry::number)) && entry.isPresent();
-        boolean isRunning = entry.filter(EntryPane::isRunning).isPresent();
-        // A running task changes its entry many times a second, so its keys are listed without their states.
-        if (isSame && isRunning && shown.filter(EntryPane::isRunning).isPresent()) {
+    void show(Optional<ChangeRow> row) {
+        Optional<Content> content = row.map(found -> new Content(
+                found,
+                model.report(found).map(TaskReport::failures).orElse(List.of()),
+                model.entry(found).filter(entry -> !isRunning(entry))));
+        if (content.equals(shown)) {
+            showNote();
             return;
         }
-        shown = entry;
-        List<JournalEntry.Item> all = entry.map(JournalEntry::items).orElse(List.of());
-        PagedList<Line> paged = new PagedList<>(background, all.size(), index -> line(all.get(index), !isRunning));
+        boolean isSame =
+                row.map(ChangeRow::id).equals(shown.map(old -> old.row().id()));
+        int selected = isSame ? Math.max(0, items.getSelectionModel().getSelectedIndex()) : 0;
+        shown = content;
+        change = change.filter(_ -> isSame);
+        int size = content.map(Content::size).orElse(0);
+        PagedList<Line> paged =
+                new PagedList<>(page.context().background(), size, index -> line(content.orElseThrow(), index));
         var _ = paged.loadsProperty().subscribe((_, _) -> items.refresh());
         lines = Optional.of(paged);
         items.getSelectionModel().clearSelection();
         items.setItems(paged);
-        Nodes.show(items, all.size() > 1);
-        items.getSelectionModel().select(isSame && selected >= 0 ? selected : 0);
+        items.getSelectionModel().select(selected < size ? selected : 0);
+        showItem();
         readItem();
     }
 
@@ -124,14 +149,54 @@ public final class EntryPane extends VBox implements AutoCloseable {
         return entry instanceof LoggedEntry run && run.summary().phase() == RunSummary.Phase.RUNNING;
     }
 
-    /** Reveals the selected key in the main window. */
-    void openKey() {
-        change.ifPresent(actions::open);
+    /** Opens the restore of an older change, or else shows the selected key. */
+    void open() {
+        if (restore.isVisible()) {
+            restore();
+        } else {
+            revealKey();
+        }
+    }
+
+    private void restore() {
+        LoggedChange line = shown.orElseThrow().row().line();
+        follow.accept(new Link.RestoreChange(line.keys(), lineTexts.action(line) + ", " + lineTexts.time(line, true)));
+    }
+
+    private void revealKey() {
+        if (change.filter(found -> found.kind() == Change.Kind.DIRECTORY_DELETED)
+                .isPresent()) {
+            page.cluster()
+                    .keys()
+                    .reveal(page.session().access().path(change.get().key()));
+            return;
+        }
+        Optional<Key> named = shown.filter(content -> content.entry().isEmpty())
+                .flatMap(content ->
+                        at(content.named(), selectedIndex() - content.failures().size()));
+        failure()
+                .map(TaskFailure::key)
+                .or(() -> change.map(Change::key))
+                .or(() -> named)
+                .ifPresent(key -> ChangesTool.reveal(page, key));
+    }
+
+    private int selectedIndex() {
+        return Math.max(0, items.getSelectionModel().getSelectedIndex());
+    }
+
+    private Optional<TaskFailure> failure() {
+        return shown.flatMap(content -> at(content.failures(), selectedIndex()));
+    }
+
+    private static <T> Optional<T> at(List<T> list, int index) {
+        return index >= 0 && index < list.size() ? Optional.of(list.get(index)) : Optional.empty();
     }
 
     private void readItem() {
-        int index = Math.max(0, items.getSelectionModel().getSelectedIndex());
-        Optional<JournalEntry> entry = shown;
+        int index = selectedIndex()
+                - shown.map(content -> content.failures().size()).orElse(0);
+        Optional<JournalEntry> entry = shown.flatMap(Content::entry);
         reading.run(() -> entry.flatMap(found -> read(found, index)), found -> {
             change = found;
             showItem();
@@ -139,43 +204,41 @@ public final class EntryPane extends VBox implements AutoCloseable {
     }
 
     static Optional<ChangeSummaries.Values> values(Change change) {
-        return ChangeSummaries.Values.of(
-                change.before().flatMap(Stored::value), change.after().flatMap(Stored::value));
+        return ChangeSummaries.Values.of(value(change.before()), value(change.after()));
+    }
+
+    private static Optional<Bytes> value(Optional<Stored> node) {
+        return node.flatMap(Stored::value);
     }
 
     static Optional<Change> read(JournalEntry entry, int index) {
-        if (entry.items().isEmpty()) {
-            // The task has skipped all its keys.
-            return Optional.empty();
-        }
         try {
-            return Optional.of(entry.items().get(index).change());
+            return at(entry.items(), index).map(JournalEntry.Item::change);
         } catch (UncheckedIOException _) {
             // The entry has been evicted meanwhile, or its file was deleted.
             return Optional.empty();
         }
     }
 
-    private void copyAs(Program program) {
-        change.flatMap(Change::request).ifPresent(request -> actions.copyAs(request, program));
-    }
-
-    private Line line(JournalEntry.Item item, boolean showsState) {
-        Change.Kind kind = item.change().kind();
-        String state = switch (item.state()) {
-            case DONE -> texts.kind(kind);
-            case UNDONE -> texts.kind(kind) + ", " + texts.get("changes.state.undone");
-            case REJECTED -> texts.kind(kind) + ", " + texts.get("changes.state.rejected");
-            case NOT_APPLIED -> texts.get("changes.state.notApplied");
-            case UNKNOWN -> texts.get("changes.state.UNSETTLED");
-        };
-        String summary =
-                values(item.change()).map(both -> "   " + texts.summary(both)).orElse("");
-        return new Line(
-                texts.key(item.change().key()) + (showsState ? "   " + state : "") + summary, ChangeTexts.icon(kind));
+    /** Runs in the background. */
+    private Line line(Content content, int index) {
+        if (index < content.failures().size()) {
+            TaskFailure failure = content.failures().get(index);
+            return new Line(texts.key(failure.key()) + "   " + texts.describeFailure(failure), Icon.WARNING);
+        }
+        int position = index - content.failures().size();
+        if (content.entry().isPresent()) {
+            JournalEntry.Item item = content.entry().get().items().get(position);
+            return new Line(texts.item(item), ChangeTexts.icon(item.change().kind()));
+        }
+        String name = at(content.named(), position)
+                .map(texts::key)
+                .orElseGet(() -> lineTexts.more(content.row().line().keys()));
+        return new Line(name, Icon.KEY);
     }
 
     private void draw(Labeled cell, int index) {
+        cell.setPrefWidth(0);
         lines.flatMap(paged -> paged.row(index)).ifPresent(line -> {
             cell.setText(line.text());
             cell.setGraphic(line.icon().view());
@@ -183,78 +246,87 @@ public final class EntryPane extends VBox implements AutoCloseable {
     }
 
     private void showItem() {
-        copyAs.setDisable(change.flatMap(Change::request).isEmpty());
-        before.show(change.flatMap(Change::before));
-        after.show(change.flatMap(Change::after));
-        boolean hasValues = change.flatMap(EntryPane::values).isPresent();
-        compare.setDisable(!hasValues);
-        boolean isCompared = hasValues && compare.isSelected();
-        Nodes.show(comparison, isCompared);
-        Nodes.show(sides, !isCompared);
-        if (isCompared) {
-            comparison.show(texts.get("changes.compare.title"), before.fullValue, after.fullValue);
+        Bytes before = change.flatMap(found -> value(found.before())).orElse(Bytes.EMPTY);
+        Bytes after = change.flatMap(found -> value(found.after())).orElse(Bytes.EMPTY);
+        boolean hasDiff = !before.equals(after);
+        Nodes.show(comparison, hasDiff);
+        if (hasDiff) {
+            comparison.show("", before, after);
         }
+        fitList();
+        Nodes.show(items, !items.getItems().isEmpty());
+        copy.getItems().setAll(change.map(this::copyItems).orElse(List.of()));
+        Nodes.show(copy, !copy.getItems().isEmpty());
+        showNote();
     }
 
-    @Override
-    public void close() {
-        reading.cancel();
-        comparison.close();
+    /** The list keeps its height from key to key, with a diff or without, so that no row moves under the pointer. */
+    private void fitList() {
+        boolean mayHaveDiff = shown.flatMap(Content::entry).isPresent();
+        double height = Math.min(ROW_HEIGHT * items.getItems().size() + 2, getHeight() * MAX_SHARE_ABOVE_DIFF);
+        items.setMinHeight(mayHaveDiff ? height : 0);
+        items.setMaxHeight(mayHaveDiff ? height : Double.MAX_VALUE);
     }
 
-    /** Shows the value and TTL of the key before or after the change. */
-    private final class Side extends VBox {
-        private final Label metadata = Nodes.truncating(Nodes.label("", "footer-text"));
-        private final TextArea value = FormArea.readOnly("");
-        private final Button copy;
-        private Bytes fullValue = Bytes.EMPTY;
-
-        Side(String name) {
-
-            value.getStyleClass().add("code-input");
-            value.setAccessibleText(texts.get(name));
-            value.setPrefRowCount(3);
-            VBox.setVgrow(value, Priority.ALWAYS);
-            HBox.setHgrow(this, Priority.ALWAYS);
-            copy = Nodes.iconButton(
-                    Icon.COPY,
-                    texts.get("changes.copy", texts.get(name)),
-                    () -> actions.copyValue(fullValue),
-                    Styles.SMALL);
-            // Without a value, the note that explains its absence needs the room.
-            Nodes.shownWhen(copy, copy.disableProperty().not());
-            Label title = Nodes.unshrinkable(Nodes.label(texts.get(name), "section-title"));
-            HBox head = Nodes.row("entry-head", title, metadata, Nodes.spacer(), copy);
-            setMinWidth(120);
-            setPrefWidth(200);
-            getChildren().addAll(head, value);
-        }
-
-        void show(Optional<Stored> node) {
-            fullValue = node.flatMap(Stored::value).orElse(Bytes.EMPTY);
-            metadata.setText(describeMetadata(node));
-            String readable = JsonEscapes.readable(ByteKind.readable(fullValue));
-            value.setText(
-                    readable.length() > SHOWN_CHARACTERS
-                            ? readable.substring(0, SHOWN_CHARACTERS) + "\u2026"
-                            : readable);
-            copy.setDisable(node.flatMap(Stored::value).isEmpty());
-        }
-
-        private String describeMetadata(Optional<Stored> node) {
-            if (node.isEmpty()) {
-                return texts.get("changes.nothing");
+    private List<MenuItem> copyItems(Change copied) {
+        CopyCommands copies = new CopyCommands(page);
+        List<MenuItem> menu = new ArrayList<>();
+        value(copied.before())
+                .ifPresent(old -> menu.add(Nodes.menuItem(ui.text("copy.before"), () -> copies.copyValue(old))));
+        value(copied.after())
+                .ifPresent(now -> menu.add(Nodes.menuItem(ui.text("copy.after"), () -> copies.copyValue(now))));
+        copied.request().ifPresent(request -> {
+            for (Program program : Program.values()) {
+                menu.add(Nodes.menuItem(ui.text("copyAs." + program), () -> copies.copyAs(request, program)));
             }
-            Stored there = node.get();
-            if (there.modRevision() == 0 && !(there instanceof DirectoryNode)) {
-                return "";
-            }
-            String what = there instanceof DirectoryNode
-                    ? texts.get("details.directory")
-                    : texts.get("changes.index", Texts.number(there.modRevision()));
-            return there.ttl()
-                    .map(ttl -> what + ", " + texts.get("changes.ttl", texts.duration(ttl)))
-                    .orElse(what);
-        }
+        });
+        return menu;
+    }
+
+    private void showNote() {
+        Optional<ChangeRow> row = shown.map(Content::row);
+        Optional<ChangeRow> past = row.filter(this::isBeyondUndo);
+        Optional<ChangesViewModel.NoRestore> denial = past.flatMap(model::whyNoRestore);
+        Nodes.show(restore, past.isPresent() && denial.isEmpty());
+        note.setText(row.map(this::subjectWithoutKeys).orElse("")
+                + ui.texts()
+                        .join(
+                                row.flatMap(model::progress)
+                                        .map(texts::progress)
+                                        .orElse(""),
+                                failure().map(texts::describeFailure).orElse(""),
+                                row.flatMap(model::report)
+                                        .filter(report -> !report.isAllDone() && !comparison.isVisible())
+                                        .map(texts::report)
+                                        .orElse(""),
+                                change.flatMap(Change::rejection)
+                                        .map(texts::rejection)
+                                        .orElse(""),
+                                denial.map(reason -> ui.text("noRestore." + reason))
+                                        .orElse(restore.isVisible() ? ui.text("older") : "")));
+        Nodes.show(note, !note.getText().isEmpty());
+        facts.setText(row.map(ChangeRow::line).map(this::facts).orElse(""));
+    }
+
+    private boolean isBeyondUndo(ChangeRow row) {
+        boolean isInJournal = model.entry(row)
+                .filter(entry -> entry.isUndoable() || entry.isBusy())
+                .isPresent();
+        return !isInJournal && model.progress(row).isEmpty();
+    }
+
+    /** The row's cell may have cut it off. */
+    private String subjectWithoutKeys(ChangeRow row) {
+        boolean isShown = items.getItems().isEmpty() && model.progress(row).isEmpty();
+        return isShown && !row.line().subject().isEmpty() ? row.line().subject() + "\n" : "";
+    }
+
+    private String facts(LoggedChange line) {
+        return Stream.of(
+                        line.user(),
+                        lineTexts.revision(line),
+                        change.map(texts::ttls).orElse(""))
+                .filter(fact -> !fact.isEmpty())
+                .collect(Collectors.joining(", "));
     }
 }

@@ -135,13 +135,13 @@ public final class TasksViewModel implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** The number of tasks so far, including those that have been cleared. */
+    /** The number of tasks so far, including those that have been discarded. */
     public long startedCount() {
         return lastNumber;
     }
 
-    public void clearFinished() {
-        tasks.removeIf(task -> !task.isRunning());
+    Optional<Task> task(long number) {
+        return tasks.stream().filter(task -> task.number() == number).findFirst();
     }
 
     @Override

@@ -123,6 +123,11 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         hasSummary = false;
     }
 
+    /** Leaves out the summary and the toolbar, for a low pane. F7 still moves to the next change. */
+    public void showOnlyLines() {
+        setTop(null);
+    }
+
     /** Appends this view to a dialog, which then closes it. */
     public Form addTo(Form form) {
         getStyleClass().add("in-dialog");

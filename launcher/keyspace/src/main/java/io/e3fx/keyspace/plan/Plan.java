@@ -180,6 +180,11 @@ public final class Plan implements AutoCloseable {
                 : new Plan(origin, puts.replacing(replaced), deletes, onExisting, files, modifiedRows);
     }
 
+    /** Counts the puts whose values the user has changed. */
+    public int editedCount() {
+        return puts.rows(Mark.EDITED).cardinality();
+    }
+
     /** Returns a plan that deletes even large directories atomically, instead of in batches. */
     public Plan inOneTransaction() {
         return new Plan(origin, puts, deletes.inOneTransaction(), onExisting, files, modifiedRows);

@@ -22,6 +22,8 @@ import java.util.stream.IntStream;
 final class PutIndex {
     /** A property that {@link Plan} counts. */
     enum Mark {
+        /** The user has changed the value. */
+        EDITED,
         VACATED,
         LOST_BYTES,
         UNRENEWED,
@@ -78,6 +80,7 @@ final class PutIndex {
         copy.totalValueBytes = totalValueBytes - valueBytes(replaced);
         puts.forEach((row, item) -> {
             copy.set(row, item);
+            copy.mark(row, Mark.EDITED, item.isWritable());
             copy.markRestoredLease(row, item);
         });
         return copy;

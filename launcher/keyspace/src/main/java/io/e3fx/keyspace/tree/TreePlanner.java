@@ -2,11 +2,13 @@ package io.e3fx.keyspace.tree;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.LeaseTime;
 import io.e3fx.client.kv.ReadBounds;
+import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Subtree;
@@ -38,12 +40,14 @@ import io.e3fx.keyspace.plan.PlanOrigin;
 import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
+import io.e3fx.keyspace.task.WrittenKeys;
 import io.e3fx.keyspace.v2.HiddenKeys;
 import io.e3fx.keyspace.v2.V2Destination;
 import io.e3fx.keyspace.v2.V2Targets;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -70,6 +74,13 @@ public final class TreePlanner {
     public interface LeaseTimes {
         Map<Long, LeaseTime> read(List<Long> leases) throws EtcdException, InterruptedException;
     }
+
+    /**
+     * What takes a change back.
+     *
+     * @param writtenSince the rows whose keys have had another write
+     */
+    public record Reversal(Differences differences, BitSet writtenSince) {}
 
     private final KeyAccess keys;
     private final ReadBounds bounds;
@@ -250,6 +261,33 @@ public final class TreePlanner {
             throws EtcdException, InterruptedException {
         return DiskLists.fill(
                 files -> compareInPlace(past, inPlace(Plan.Kind.RESTORE, paths), _ -> Map.of(), scope, files));
+    }
+
+    /**
+     * Compares only the keys of a change, as they were before it, with their current state. Fails with
+     * {@code NOT_FOUND} if the history does not show which keys those are.
+     */
+    public Reversal compareBefore(WrittenKeys written) throws EtcdException, InterruptedException {
+        Revisions history = keys.inBulk().keys().revisions().orElseThrow();
+        ChangedKeys changed = ChangedKeys.find(history, written);
+        Revisions before = history.at(written.firstRevision() - 1).revisions().orElseThrow();
+        try (Spool<PlanItem<KeyEntry>> old = PlanItemCodec.newSpool();
+                Spool<PlanItem<KeyEntry>> created = PlanItemCodec.newSpool()) {
+            List<Key> absent = new ArrayList<>();
+            before.readEach(
+                    changed.keys(),
+                    (key, entry) -> entry.ifPresentOrElse(
+                            found -> old.add(key.bytes(), 0, PlanItem.inPlace(found)), () -> absent.add(key)));
+            history.readEach(
+                    absent,
+                    (key, entry) -> entry.ifPresent(found -> created.add(key.bytes(), 0, PlanItem.inPlace(found))));
+            var puts = new WantedPuts(old.entries().iterator(), changed.keys().size() - absent.size(), List.of());
+            return DiskLists.fill(files -> {
+                Plan plan = planner().plan(new PlanOrigin(Plan.Kind.RESTORE, clock.instant()), puts, files);
+                return changed.mark(new Differences(plan, Losses.NONE)
+                        .withDestination(created.entries().iterator(), List.of(), files));
+            });
+        }
     }
 
     private static Transfer inPlace(Plan.Kind kind, List<TreePath> paths) {

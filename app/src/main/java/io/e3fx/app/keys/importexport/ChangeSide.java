@@ -1,0 +1,91 @@
+package io.e3fx.app.keys.importexport;
+
+import io.e3fx.app.keys.operations.Preview;
+import io.e3fx.app.keys.operations.PreviewDialog;
+import io.e3fx.app.page.Page;
+import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.TooLargeException;
+import io.e3fx.client.transport.FailureCause;
+import io.e3fx.keyspace.task.WrittenKeys;
+import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.TreePlanner.Scope;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import javafx.beans.property.StringProperty;
+import javafx.scene.Node;
+
+/** The source side of a restore that takes back an earlier change: its keys, at the revision before it. */
+final class ChangeSide implements ComparisonSide {
+    private final WrittenKeys written;
+    private final String name;
+    private final Controls ui;
+
+    /**
+     * Creates the side.
+     *
+     * @param name the time and kind of the change
+     */
+    ChangeSide(Page page, WrittenKeys written, String name) {
+        this.written = written;
+        this.name = name;
+        ui = page.controls("restoreChange");
+    }
+
+    @Override
+    public List<Node> fields() {
+        return List.of(Nodes.paragraph(ui.text("source", written.count(), written.firstRevision() - 1, name)));
+    }
+
+    @Override
+    public void attach(DifferencesDialog dialog, StringProperty directory) {}
+
+    @Override
+    public Optional<PreviewDialog.Source> source(TreePlanner planner, String directory, Scope scope) {
+        String since = ui.text("writtenSince");
+        return Optional.of(progress -> {
+            TreePlanner.Reversal found = planner.withProgress(progress).compareBefore(written);
+            Map<Integer, String> notes =
+                    found.writtenSince().stream().boxed().collect(Collectors.toMap(row -> row, _ -> since));
+            return new Preview(found.differences(), "", notes, found.writtenSince());
+        });
+    }
+
+    @Override
+    public Optional<String> describe(EtcdException failure) {
+        if (failure.is(EtcdException.Reason.COMPACTED)) {
+            return Optional.of(ui.text("compacted", written.firstRevision() - 1));
+        }
+        boolean isMismatch = failure.is(EtcdException.Reason.NOT_FOUND);
+        if (failure instanceof TooLargeException || (isMismatch && !written.namesAll())) {
+            return Optional.of(ui.text("unnamed", written.named().size(), written.count()));
+        }
+        return isMismatch || failure.is(FailureCause.FUTURE_REVISION)
+                ? Optional.of(ui.text("otherHistory"))
+                : Optional.empty();
+    }
+
+    @Override
+    public String subject(String directory) {
+        return ui.text("subject", written.firstRevision() - 1);
+    }
+
+    @Override
+    public boolean isFixed() {
+        return true;
+    }
+
+    @Override
+    public Texts words(Texts texts) {
+        return texts.variant("fromRevision").variant("fromChange");
+    }
+
+    @Override
+    public String name() {
+        return "restoreKeys";
+    }
+}

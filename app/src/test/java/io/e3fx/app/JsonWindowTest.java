@@ -82,7 +82,7 @@ class JsonWindowTest extends EditorWindow {
         driver.click("#dialog-action");
         assertThat(get(KEY)).isEqualTo(route(60, 2));
         driver.open("changes");
-        driver.expect("Changes", () -> showsIn("#changes-table", "timeout.read: 6 \u2192 60"));
+        driver.expect("Changes", () -> showsIn("#changes-table", KEY + "   timeout.read: 6 \u2192 60"));
     }
 
     @Test

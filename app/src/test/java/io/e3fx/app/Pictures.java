@@ -14,6 +14,7 @@ import io.e3fx.app.local.experiments.ExperimentsTool;
 import io.e3fx.app.local.logs.LogsTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.ToolPanes;
+import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
@@ -381,16 +382,15 @@ class Pictures {
 
     private void accounts() throws Exception {
         Permission jobs = new Permission(new Permission.Keys.Prefix(Bytes.of("/jobs/")), Permission.Access.READ_WRITE);
-        driver.workspace()
-                .cluster()
-                .session()
-                .accounts()
-                .orElseThrow()
-                .apply(List.of(
-                        new AccountChange.AddRole("operators"),
-                        new AccountChange.GrantPermission("operators", jobs),
-                        new AccountChange.AddUser(new Credentials("ann", "secret")),
-                        new AccountChange.GrantRole("ann", "operators")));
+        ClusterAccounts accounts =
+                driver.workspace().cluster().session().accounts().orElseThrow();
+        for (AccountChange change : List.of(
+                new AccountChange.AddRole("operators"),
+                new AccountChange.GrantPermission("operators", jobs),
+                new AccountChange.AddUser(new Credentials("ann", "secret")),
+                new AccountChange.GrantRole("ann", "operators"))) {
+            accounts.apply(change);
+        }
         run(AccountsTool.OPEN);
         driver.await("the user", () -> driver.shows("ann"));
         driver.robot().clickOn("ann");

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.client.admin.ClientFault;
 import io.e3fx.launcher.cli.cluster.DownCommand;
 import io.e3fx.launcher.cli.cluster.EjectCommand;
 import io.e3fx.launcher.cli.cluster.EnvCommand;
@@ -35,7 +36,10 @@ import io.e3fx.launcher.cli.transfer.ImportCommand;
 import io.e3fx.launcher.cli.transfer.RecoverCommand;
 import io.e3fx.launcher.cluster.UserCaches;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
+import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.NotRunningException;
+import io.e3fx.launcher.cluster.spec.TimeSpan;
 import io.e3fx.os.NativeText;
 import io.e3fx.os.ProcessArguments;
 import io.e3fx.os.StandardStreams;
@@ -46,6 +50,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -53,8 +58,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -245,6 +252,10 @@ public final class Main {
         line.setOverwrittenOptionsAllowed(true);
         GoTypes.registerBooleans(line);
         line.registerConverter(Path.class, Main::path);
+        line.registerConverter(Duration.class, converter(TimeSpan::parse));
+        line.registerConverter(ListenAddress.class, converter(ListenAddress::parse));
+        line.registerConverter(MemberMemory.class, converter(MemberMemory::parse));
+        line.registerConverter(ClientFault.Kind.class, converter(ClientFault.Kind::parse));
         line.setParameterExceptionHandler((problem, args) -> reportUsageError(problem, console));
         line.setExecutionExceptionHandler((failure, _, _) -> {
             if (failure instanceof InterruptedException) {
@@ -266,6 +277,17 @@ public final class Main {
                 default -> ExitCode.FAILED;
             };
         });
+    }
+
+    /** Reports the parser's {@link IllegalArgumentException} as a usage error with the same message. */
+    private static <T> ITypeConverter<T> converter(Function<String, T> parser) {
+        return text -> {
+            try {
+                return parser.apply(text);
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(e.getMessage());
+            }
+        };
     }
 
     private static Path path(String name) {

@@ -24,11 +24,9 @@ import java.util.Optional;
 import java.util.Stack;
 import java.util.function.Consumer;
 import picocli.CommandLine.IParameterConsumer;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** The options of {@code up} and {@code run} that describe the cluster. */
 final class ClusterOptions {
@@ -36,7 +34,6 @@ final class ClusterOptions {
     @Option(
             names = "--memory",
             paramLabel = "SIZE",
-            converter = Converter.class,
             description = {
                 "Maximum heap of each member, such as 512m or 8g (default: 1/4 of the RAM, up to 2g).",
                 "It is stored with the cluster and sets the v3 quota: 571 MiB with 2g, 2.3 GiB with 8g."
@@ -58,7 +55,6 @@ final class ClusterOptions {
     @Option(
             names = "--listen",
             paramLabel = "ADDRESS",
-            converter = AddressConverter.class,
             description = {
                 "Also accept clients, such as containers, on this IP address of the machine, or on all with 0.0.0.0.",
                 "Beyond loopback, it needs --auth, --tls or --insecure. 'up' stores it; 127.0.0.1 removes it."
@@ -206,28 +202,6 @@ final class ClusterOptions {
         @SuppressWarnings("JdkObsolete") // picocli's interface uses Stack.
         public void consumeParameters(Stack<String> arguments, ArgSpec option, CommandSpec command) {
             option.<List<String>>getValue().add(arguments.isEmpty() ? "" : arguments.pop());
-        }
-    }
-
-    static final class AddressConverter implements ITypeConverter<ListenAddress> {
-        @Override
-        public ListenAddress convert(String text) {
-            try {
-                return ListenAddress.parse(text);
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException(e.getMessage());
-            }
-        }
-    }
-
-    static final class Converter implements ITypeConverter<MemberMemory> {
-        @Override
-        public MemberMemory convert(String text) {
-            try {
-                return MemberMemory.parse(text);
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException(e.getMessage());
-            }
         }
     }
 }

@@ -28,6 +28,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -105,19 +106,10 @@ public final class StatusCommand implements Callable<Integer> {
             return MemberPoller.leader(members);
         }
 
-        OptionalLong etcdIndex() {
+        OptionalLong highest(Function<MemberReport, OptionalLong> number) {
             return members.stream()
-                    .map(MemberReport::etcdIndex)
-                    .filter(OptionalLong::isPresent)
-                    .mapToLong(OptionalLong::getAsLong)
-                    .max();
-        }
-
-        OptionalLong raftTerm() {
-            return members.stream()
-                    .map(MemberReport::raftTerm)
-                    .filter(OptionalLong::isPresent)
-                    .mapToLong(OptionalLong::getAsLong)
+                    .map(number)
+                    .flatMapToLong(OptionalLong::stream)
                     .max();
         }
     }
@@ -162,10 +154,10 @@ public final class StatusCommand implements Callable<Integer> {
         if (report.health() != Health.STOPPED && report.health() != Health.NOT_READY) {
             lines.add("  Leader      "
                     + report.leader().map(MemberReport::name).orElse("none")
-                    + (report.raftTerm().isPresent()
-                            ? ", term " + report.raftTerm().getAsLong()
+                    + (report.highest(MemberReport::raftTerm).isPresent()
+                            ? ", term " + report.highest(MemberReport::raftTerm).getAsLong()
                             : ""));
-            report.etcdIndex().ifPresent(index -> lines.add("  etcd index  " + index));
+            report.highest(MemberReport::etcdIndex).ifPresent(index -> lines.add("  etcd index  " + index));
         }
         report.members().stream()
                 .filter(MemberReport::isLearner)
@@ -248,8 +240,8 @@ public final class StatusCommand implements Callable<Integer> {
                 .with("keptBy", jsonValue(report.status().ownership()))
                 .with("ownerPid", report.status().ownerPid())
                 .with("leader", report.leader().map(MemberReport::name))
-                .with("raftTerm", report.raftTerm())
-                .with("etcdIndex", report.etcdIndex())
+                .with("raftTerm", report.highest(MemberReport::raftTerm))
+                .with("etcdIndex", report.highest(MemberReport::etcdIndex))
                 .with(
                         "members",
                         report.members().stream().map(StatusCommand::json).toList())

@@ -18,7 +18,6 @@ import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.command.JsonOption;
 import io.e3fx.launcher.cli.command.OneCluster;
 import io.e3fx.launcher.cli.command.TargetOptions.Target;
-import io.e3fx.launcher.cli.command.TimeSpanOption;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -109,7 +108,6 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--time",
             paramLabel = "TIME",
-            converter = TimeSpanOption.class,
             description = "Duration of each round (default: ${DEFAULT-VALUE}).",
             defaultValue = "1s")
     private Duration time = Duration.ofSeconds(1);

@@ -10,7 +10,6 @@ import io.e3fx.launcher.cli.command.ConnectionFlags;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.JsonOption;
 import io.e3fx.launcher.cli.command.TargetOptions.Target;
-import io.e3fx.launcher.cli.command.TimeSpanOption;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MachineFinding;
@@ -73,7 +72,6 @@ public final class DoctorCommand implements Callable<Integer> {
     @Option(
             names = "--window",
             paramLabel = "TIME",
-            converter = TimeSpanOption.class,
             description = "How long to observe (default: 30s, in which etcd measures each round trip once).")
     private Duration window = Duration.ofSeconds(30);
 

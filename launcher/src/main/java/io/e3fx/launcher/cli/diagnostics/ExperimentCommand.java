@@ -7,7 +7,6 @@ import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.command.JsonOption;
-import io.e3fx.launcher.cli.command.TimeSpanOption;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cli.terminal.Table;
 import io.e3fx.launcher.cluster.ClusterSetup;
@@ -71,7 +70,6 @@ public final class ExperimentCommand implements Callable<Integer> {
     @Option(
             names = "--hold",
             paramLabel = "TIME",
-            converter = TimeSpanOption.class,
             description = "Minimum duration of each fault, up to 30m (default: 10s).")
     private Duration hold = Experiment.DEFAULT_HOLD;
 

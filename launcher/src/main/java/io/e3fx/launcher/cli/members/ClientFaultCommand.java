@@ -3,7 +3,6 @@ package io.e3fx.launcher.cli.members;
 import io.e3fx.client.admin.ClientFault.Kind;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
-import io.e3fx.launcher.cli.command.TimeSpanOption;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -17,11 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 /** {@code e3fx fault KIND [MEMBER]}: injects a fault into client requests, watches or leases. */
 @Command(
@@ -49,7 +46,7 @@ import picocli.CommandLine.TypeConversionException;
         })
 public final class ClientFaultCommand extends FaultCommands.Timed {
 
-    @Parameters(index = "0", paramLabel = "KIND", converter = KindName.class, description = "One of the faults below.")
+    @Parameters(index = "0", paramLabel = "KIND", description = "One of the faults below.")
     private Kind kind = Kind.DELAY;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "MEMBER", description = MemberCommand.MEMBER_OR_ALL)
@@ -58,7 +55,6 @@ public final class ClientFaultCommand extends FaultCommands.Timed {
     @Option(
             names = "--by",
             paramLabel = "TIME",
-            converter = TimeSpanOption.class,
             description = "Latency that 'delay' adds; at most 1m (default: 200ms).")
     private Optional<Duration> by = Optional.empty();
 
@@ -82,17 +78,6 @@ public final class ClientFaultCommand extends FaultCommands.Timed {
 
     public ClientFaultCommand(CommandContext context) {
         super(context);
-    }
-
-    static final class KindName implements ITypeConverter<Kind> {
-        @Override
-        public Kind convert(String text) {
-            try {
-                return Kind.parse(text);
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException(e.getMessage());
-            }
-        }
     }
 
     @Override

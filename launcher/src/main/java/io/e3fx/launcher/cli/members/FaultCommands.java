@@ -2,7 +2,6 @@ package io.e3fx.launcher.cli.members;
 
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
-import io.e3fx.launcher.cli.command.TimeSpanOption;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MemberRoles;
@@ -37,7 +36,6 @@ public final class FaultCommands {
         @Option(
                 names = "--for",
                 paramLabel = "TIME",
-                converter = TimeSpanOption.class,
                 description = "Duration of the fault, such as 30s, 5m or 1m30s; at most 1h (default: 60s).")
         private Optional<Duration> time = Optional.empty();
 
@@ -111,7 +109,6 @@ public final class FaultCommands {
         @Option(
                 names = "--by",
                 paramLabel = "TIME",
-                converter = TimeSpanOption.class,
                 description = "Latency added to each message; at most 1m (default: 200ms).")
         private Optional<Duration> by = Optional.empty();
 

@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cli.etcdctl.v3;
 
 import com.google.protobuf.ByteString;
+import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.launcher.cli.etcdctl.GoTypes;
 import io.e3fx.launcher.cli.etcdctl.LocalChecks;
 import io.e3fx.os.NativeText;
@@ -58,6 +59,11 @@ record V3Arguments(ParseResult parsed, ParseResult globalOptions, Map<String, St
             throw V3CommandException.badArguments(problem);
         }
         return positionals();
+    }
+
+    /** Returns the only positional argument. */
+    String positional(String problem) throws V3CommandException {
+        return positionals(1, problem).getFirst();
     }
 
     boolean isEnabled(V3Flag flag) {
@@ -126,18 +132,8 @@ record V3Arguments(ParseResult parsed, ParseResult globalOptions, Map<String, St
         if (!isPrefix && !isOpen) {
             return new Range(key, ByteString.EMPTY);
         }
-        return new Range(key.isEmpty() ? ZERO_BYTE : key, isOpen ? ZERO_BYTE : prefixEnd(key));
-    }
-
-    /** Returns the exclusive end of the prefix's range, or a zero byte if the range has no upper bound. */
-    static ByteString prefixEnd(ByteString key) {
-        for (int i = key.size() - 1; i >= 0; i--) {
-            if (key.byteAt(i) != (byte) 0xff) {
-                byte[] end = key.substring(0, i + 1).toByteArray();
-                end[i]++;
-                return ByteString.copyFrom(end);
-            }
-        }
-        return ZERO_BYTE;
+        return new Range(
+                key.isEmpty() ? ZERO_BYTE : key,
+                isOpen ? ZERO_BYTE : ByteRange.withPrefix(key).rangeEnd());
     }
 }

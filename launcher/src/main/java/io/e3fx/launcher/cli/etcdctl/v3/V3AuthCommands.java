@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.transport.FailureCause;
+import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.messages.AuthDisableRequest;
@@ -89,9 +90,7 @@ final class V3AuthCommands {
 
     static void addUser(V3Session session) throws EtcdException, V3CommandException, IOException, InterruptedException {
         V3Arguments arguments = session.arguments();
-        String name = arguments
-                .positionals(1, "user add command requires user name as its argument")
-                .getFirst();
+        String name = arguments.positional("user add command requires user name as its argument");
         String password = arguments.text(V3Flag.NEW_USER_PASSWORD);
         AuthUserAddRequest.Builder request = AuthUserAddRequest.newBuilder();
         if (arguments.isEnabled(V3Flag.NO_PASSWORD)) {
@@ -110,9 +109,7 @@ final class V3AuthCommands {
 
     static void changePassword(V3Session session)
             throws EtcdException, V3CommandException, IOException, InterruptedException {
-        String name = session.arguments()
-                .positionals(1, "user passwd command requires user name as its argument")
-                .getFirst();
+        String name = session.arguments().positional("user passwd command requires user name as its argument");
         var request = AuthUserChangePasswordRequest.newBuilder().setName(name).setPassword(newPassword(name, session));
         session.output().printResult(session.send(V3Method.CHANGE_PASSWORD, request), "Password updated");
         warnings(session, V3Method.CHANGE_PASSWORD, request).afterPasswordChange(name, request.getPassword());
@@ -138,14 +135,14 @@ final class V3AuthCommands {
     }
 
     static void deleteUser(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        String name = name(session, "user delete command requires user name as its argument");
+        String name = session.arguments().positional("user delete command requires user name as its argument");
         Message response = session.send(
                 V3Method.DELETE_USER, AuthUserDeleteRequest.newBuilder().setName(name));
         session.output().printResult(response, "User " + name + " deleted");
     }
 
     static void getUser(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        String name = name(session, "user get command requires user name as its argument");
+        String name = session.arguments().positional("user get command requires user name as its argument");
         AuthUserGetResponse response =
                 session.send(V3Method.USER, AuthUserGetRequest.newBuilder().setName(name));
         List<String> roles = response.getRolesList();
@@ -197,14 +194,14 @@ final class V3AuthCommands {
     }
 
     static void addRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        String name = name(session, "role add command requires role name as its argument");
+        String name = session.arguments().positional("role add command requires role name as its argument");
         Message response =
                 session.send(V3Method.ADD_ROLE, AuthRoleAddRequest.newBuilder().setName(name));
         session.output().printResult(response, "Role " + name + " created");
     }
 
     static void deleteRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        String name = name(session, "role delete command requires role name as its argument");
+        String name = session.arguments().positional("role delete command requires role name as its argument");
         Message response = session.send(
                 V3Method.DELETE_ROLE, AuthRoleDeleteRequest.newBuilder().setRole(name));
         session.output().printResult(response, "Role " + name + " deleted");
@@ -229,7 +226,7 @@ final class V3AuthCommands {
     }
 
     static void getRole(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        String name = name(session, "role get command requires role name as its argument");
+        String name = session.arguments().positional("role get command requires role name as its argument");
         printRole(
                 name,
                 session.send(V3Method.ROLE, AuthRoleGetRequest.newBuilder().setRole(name)),
@@ -275,7 +272,7 @@ final class V3AuthCommands {
         if (end.isEmpty()) {
             return key;
         }
-        boolean isPrefix = end.equals(V3Arguments.prefixEnd(key));
+        boolean isPrefix = end.equals(ByteRange.withPrefix(key).rangeEnd());
         return range(key, end).concat(isPrefix ? text(" (prefix ").concat(key).concat(text(")")) : ByteString.EMPTY);
     }
 
@@ -337,9 +334,5 @@ final class V3AuthCommands {
     private static V3AuthWarnings warnings(V3Session session, V3Method<?> method, Message.Builder change)
             throws EtcdException, V3CommandException, InterruptedException {
         return new V3AuthWarnings(session.callsFor(method, change), session.console());
-    }
-
-    private static String name(V3Session session, String problem) throws V3CommandException {
-        return session.arguments().positionals(1, problem).getFirst();
     }
 }

@@ -50,9 +50,7 @@ final class V3LeaseCommands {
     }
 
     static void grant(V3Session session) throws V3CommandException, InterruptedException {
-        String ttl = session.arguments()
-                .positionals(1, "lease grant command needs TTL argument")
-                .getFirst();
+        String ttl = session.arguments().positional("lease grant command needs TTL argument");
         if (!ttl.matches("-?[0-9]{1,18}")) {
             throw V3CommandException.badArguments("bad TTL (" + syntaxError("ParseInt", ttl) + ")");
         }
@@ -217,7 +215,7 @@ final class V3LeaseCommands {
     }
 
     private static long id(V3Session session, String problem) throws V3CommandException {
-        return id(session.arguments().positionals(1, problem).getFirst(), BAD_ID);
+        return id(session.arguments().positional(problem), BAD_ID);
     }
 
     private static String hex(long id) {

@@ -169,7 +169,7 @@ final class V3MemberCommands {
     }
 
     private static long id(V3Session session) throws V3CommandException {
-        String id = session.arguments().positionals(1, NO_ID).getFirst();
+        String id = session.arguments().positional(NO_ID);
         try {
             return Long.parseUnsignedLong(id, 16);
         } catch (NumberFormatException _) {
@@ -472,9 +472,7 @@ final class V3MemberCommands {
     }
 
     static void moveLeader(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
-        String target = session.arguments()
-                .positionals(1, "move-leader command needs 1 argument")
-                .getFirst();
+        String target = session.arguments().positional("move-leader command needs 1 argument");
         long id;
         try {
             id = Long.parseUnsignedLong(target, 16);

@@ -31,9 +31,7 @@ final class V3SnapshotCommands {
     /** Saves the snapshot of one member. The file is replaced only after the download has been verified. */
     static void save(V3Session session) throws V3CommandException, InterruptedException {
         session.requireTerminal("snapshot save");
-        String name = session.arguments()
-                .positionals(1, "snapshot save expects one argument")
-                .getFirst();
+        String name = session.arguments().positional("snapshot save expects one argument");
         if (session.endpoints().size() != 1) {
             throw notSaved("snapshot must be requested to one selected node, not multiple ["
                     + String.join(" ", session.endpoints()) + "]");
@@ -89,9 +87,7 @@ final class V3SnapshotCommands {
 
     static void status(V3Session session) throws V3CommandException, InterruptedException {
         session.requireTerminal("snapshot status");
-        Path path = Path.of(session.arguments()
-                .positionals(1, "snapshot status requires exactly one argument")
-                .getFirst());
+        Path path = Path.of(session.arguments().positional("snapshot status requires exactly one argument"));
         SnapshotStatus status;
         try (SnapshotFile file = SnapshotFile.open(path, _ -> {})) {
             status = SnapshotStatus.of(file);

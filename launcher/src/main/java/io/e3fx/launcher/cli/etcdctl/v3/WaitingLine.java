@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reconnector;
 import io.e3fx.client.v3.range.ResumingWatch;
+import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.Compare;
@@ -93,7 +94,9 @@ record WaitingLine(V3Session session, String name) {
             }
             WatchCreateRequest.Builder watch = now.getKvsCount() > 0
                     ? WatchCreateRequest.newBuilder().setKey(now.getKvs(0).getKey())
-                    : WatchCreateRequest.newBuilder().setKey(prefix()).setRangeEnd(V3Arguments.prefixEnd(prefix()));
+                    : WatchCreateRequest.newBuilder()
+                            .setKey(prefix())
+                            .setRangeEnd(ByteRange.withPrefix(prefix()).rangeEnd());
             List<Event> events = events(watch, now.getHeader());
             if (events.isEmpty() || events.getFirst().getType() == Event.EventType.DELETE) {
                 now = read(byAge(RangeRequest.SortOrder.ASCEND));
@@ -134,7 +137,7 @@ record WaitingLine(V3Session session, String name) {
     private RangeRequest.Builder byAge(RangeRequest.SortOrder order) {
         return RangeRequest.newBuilder()
                 .setKey(prefix())
-                .setRangeEnd(V3Arguments.prefixEnd(prefix()))
+                .setRangeEnd(ByteRange.withPrefix(prefix()).rangeEnd())
                 .setSortTarget(RangeRequest.SortTarget.CREATE)
                 .setSortOrder(order)
                 .setLimit(1);

@@ -4,7 +4,6 @@ import io.e3fx.app.ssh.TunnelFailure.Kind;
 import io.e3fx.os.Sockets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -102,11 +101,6 @@ final class CommandAttempt implements Attempt {
     }
 
     private static boolean isListening(InetSocketAddress address) {
-        try (Socket socket = Sockets.direct()) {
-            socket.connect(address, 10 * POLL_MILLIS);
-            return true;
-        } catch (IOException _) {
-            return false;
-        }
+        return Sockets.accepts(address, 10 * POLL_MILLIS);
     }
 }

@@ -1,11 +1,10 @@
 package io.e3fx.launcher.cli;
 
+import io.e3fx.files.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A standalone program with which {@code e3fx.cmd} decides whether to rebuild. It precedes every command, so it reads
@@ -24,7 +23,7 @@ public final class SourceChanges {
 
     /** Whether a source of this Maven module, or of a module inside it, was added, changed or deleted. */
     static boolean existSince(Path module, FileTime built) throws IOException {
-        for (Path child : children(module)) {
+        for (Path child : Folders.children(module)) {
             boolean isChanged = switch (child.getFileName().toString()) {
                 case "pom.xml", ".mvn", "src" -> hasNewer(child, built);
                 default -> Files.exists(child.resolve("pom.xml")) && existSince(child, built);
@@ -44,20 +43,11 @@ public final class SourceChanges {
         if (Files.getLastModifiedTime(path).compareTo(built) > 0) {
             return true;
         }
-        for (Path child : children(path)) {
+        for (Path child : Folders.children(path)) {
             if (hasNewer(child, built)) {
                 return true;
             }
         }
         return false;
-    }
-
-    private static List<Path> children(Path path) throws IOException {
-        if (!Files.isDirectory(path)) {
-            return List.of();
-        }
-        try (Stream<Path> children = Files.list(path)) {
-            return children.toList();
-        }
     }
 }

@@ -8,9 +8,7 @@ import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.os.Sockets;
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -55,11 +53,10 @@ public record ClusterAddresses(ClusterLayout own, List<MemberLayout> taken) {
 
     /** Does not try to bind the port, which could take it from a member that is being started. */
     private static boolean accepts(ListenAddress address, int port) {
-        try (Socket socket = Sockets.direct()) {
+        try {
             address.requirePresent();
-            socket.connect(new InetSocketAddress(address.ip(), port), CONNECT_TIMEOUT_MILLIS);
-            return true;
-        } catch (IOException | ClusterException _) {
+            return Sockets.accepts(new InetSocketAddress(address.ip(), port), CONNECT_TIMEOUT_MILLIS);
+        } catch (ClusterException _) {
             return false;
         }
     }

@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.files.Folders;
 import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
@@ -14,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The directory that contains a user's clusters. Immutable.
@@ -104,17 +104,12 @@ public record ClusterHome(Path root) {
 
     /** Returns the clusters in the given directory, sorted by name. */
     private static List<KnownCluster> clustersIn(Path clusters) throws IOException {
-        if (!Files.isDirectory(clusters)) {
-            return List.of();
-        }
-        try (Stream<Path> folders = Files.list(clusters)) {
-            return folders.filter(
-                            folder -> ClusterName.isValid(folder.getFileName().toString()))
-                    .map(KnownCluster::new)
-                    .filter(KnownCluster::exists)
-                    .sorted(Comparator.comparing(KnownCluster::name))
-                    .toList();
-        }
+        return Folders.children(clusters).stream()
+                .filter(folder -> ClusterName.isValid(folder.getFileName().toString()))
+                .map(KnownCluster::new)
+                .filter(KnownCluster::exists)
+                .sorted(Comparator.comparing(KnownCluster::name))
+                .toList();
     }
 
     private static Optional<Path> variable(Map<String, String> environment, String name) {

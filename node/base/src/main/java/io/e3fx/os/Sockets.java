@@ -41,4 +41,14 @@ public final class Sockets {
         }
         throw failures.getFirst();
     }
+
+    /** Whether a {@linkplain #direct direct} connection to the address succeeds in time. Closes it at once. */
+    public static boolean accepts(InetSocketAddress address, int timeoutMillis) {
+        try (Socket socket = direct()) {
+            socket.connect(address, timeoutMillis);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
 }

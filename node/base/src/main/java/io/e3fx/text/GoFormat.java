@@ -12,6 +12,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,7 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** String literals, booleans and timestamps in Go's formats, which etcd and etcdctl use. */
+/** String literals, booleans, timestamps and paths in Go's formats, which etcd and etcdctl use. */
 public final class GoFormat {
 
     /** A regular expression that matches a string literal and captures the text between the quotes. */
@@ -133,5 +135,27 @@ public final class GoFormat {
             case "0", "f", "F", "false", "FALSE", "False" -> Optional.of(false);
             default -> Optional.empty();
         };
+    }
+
+    /**
+     * Returns an absolute path without empty, "." and ".." segments, as {@code path.Clean("/" + path)} does. Only the
+     * root ends in a slash.
+     */
+    public static String cleanPath(String path) {
+        Deque<String> parts = new ArrayDeque<>();
+        for (String part : path.split("/", -1)) {
+            switch (part) {
+                case "", "." -> {}
+                case ".." -> parts.pollLast();
+                default -> parts.addLast(part);
+            }
+        }
+        return "/" + String.join("/", parts);
+    }
+
+    /** Like {@link #cleanPath}, but keeps a trailing slash, as Go's HTTP server does. */
+    public static String canonicalPath(String path) {
+        String clean = cleanPath(path);
+        return path.endsWith("/") && !clean.equals("/") ? clean + "/" : clean;
     }
 }

@@ -2,6 +2,7 @@ package io.e3fx.snapshot;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.e3fx.files.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -12,7 +13,6 @@ import java.util.Optional;
 import java.util.function.DoubleConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -165,16 +165,12 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Returns the databases that the member has received but not installed, newest first. */
     public List<Path> receivedDatabases() throws IOException {
-        if (!Files.isDirectory(member.resolve("snap"))) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(member.resolve("snap"))) {
-            return files.filter(file ->
-                            RECEIVED.matcher(String.valueOf(file.getFileName())).matches())
-                    .sorted()
-                    .toList()
-                    .reversed();
-        }
+        return Folders.children(member.resolve("snap")).stream()
+                .filter(file ->
+                        RECEIVED.matcher(String.valueOf(file.getFileName())).matches())
+                .sorted()
+                .toList()
+                .reversed();
     }
 
     @Override

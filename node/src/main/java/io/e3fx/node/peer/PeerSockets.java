@@ -12,15 +12,11 @@ import java.net.Socket;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -164,16 +160,8 @@ final class PeerSockets {
         if (version != null && version.credentials().equals(credentials)) {
             return version.context();
         }
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(
-                    new KeyManager[] {credentials.keyManager()},
-                    new TrustManager[] {credentials.trustManager()},
-                    new SecureRandom());
-            current = new Version(credentials, context);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("TLS is not available", e);
-        }
+        SSLContext context = credentials.newContext();
+        current = new Version(credentials, context);
+        return context;
     }
 }

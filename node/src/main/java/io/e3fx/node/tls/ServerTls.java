@@ -2,12 +2,8 @@ package io.e3fx.node.tls;
 
 import io.e3fx.node.tls.TlsSettings.Certificates;
 import java.io.IOException;
-import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManager;
 
 /** Server-side TLS for client connections. Changes to the files apply to new connections. Thread-safe. */
 public final class ServerTls {
@@ -17,7 +13,9 @@ public final class ServerTls {
 
     private ServerTls(TlsSettings settings) throws IOException {
         this.settings = settings;
-        this.context = new Reloaded<>(TlsCredentials.paths(settings), () -> newContext(settings));
+        this.context = new Reloaded<>(
+                TlsCredentials.paths(settings),
+                () -> TlsCredentials.read(settings, _ -> {}).newContext());
         this.cipherSuites = CipherSuites.of(settings).toArray(String[]::new);
     }
 
@@ -44,19 +42,5 @@ public final class ServerTls {
     /** {@return whether the common name of a client certificate identifies a user} */
     public boolean authenticatesUsers() {
         return settings.clients().certificates() == Certificates.NAMES_USER;
-    }
-
-    private static SSLContext newContext(TlsSettings settings) throws IOException {
-        TlsCredentials credentials = TlsCredentials.read(settings, _ -> {});
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(
-                    new KeyManager[] {credentials.keyManager()},
-                    new TrustManager[] {credentials.trustManager()},
-                    new SecureRandom());
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

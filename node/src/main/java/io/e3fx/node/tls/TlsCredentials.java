@@ -7,13 +7,14 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.Signature;
+import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -60,30 +61,11 @@ public record TlsCredentials(X509ExtendedKeyManager keyManager, X509ExtendedTrus
         }
     }
 
-    private static boolean matches(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
-        if (!key.getAlgorithm().equals(certificate.getPublicKey().getAlgorithm())) {
-            return false;
-        }
-        Signature signature = Signature.getInstance(
-                switch (key.getAlgorithm()) {
-                    case "RSA" -> "SHA256withRSA";
-                    case "EC" -> "SHA256withECDSA";
-                    default -> key.getAlgorithm();
-                });
-        byte[] anything = {1};
-        signature.initSign(key);
-        signature.update(anything);
-        byte[] signed = signature.sign();
-        signature.initVerify(certificate.getPublicKey());
-        signature.update(anything);
-        return signature.verify(signed);
-    }
-
     private static X509ExtendedKeyManager readKeyManager(Path certificate, Path keyFile)
             throws GeneralSecurityException, IOException {
         List<X509Certificate> chain = Pem.certificates(certificate);
         PrivateKey key = Pem.privateKey(keyFile);
-        if (!matches(key, chain.getFirst())) {
+        if (!Pem.isKeyPair(key, chain.getFirst())) {
             throw new IOException("tls: private key does not match public key (" + keyFile + ", " + certificate + ")");
         }
         char[] none = {};
@@ -122,5 +104,16 @@ public record TlsCredentials(X509ExtendedKeyManager keyManager, X509ExtendedTrus
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         return store;
+    }
+
+    /** Creates a context that presents this certificate and trusts these authorities. */
+    public SSLContext newContext() {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(new KeyManager[] {keyManager}, new TrustManager[] {trustManager}, new SecureRandom());
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("TLS is not available", e);
+        }
     }
 }

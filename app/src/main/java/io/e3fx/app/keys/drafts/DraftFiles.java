@@ -120,12 +120,10 @@ public final class DraftFiles {
     }
 
     private static List<Path> files(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> all = Files.list(folder)) {
-            return all.filter(file -> file.toString().endsWith(SUFFIX)).sorted().toList();
-        }
+        return Folders.children(folder).stream()
+                .filter(file -> file.toString().endsWith(SUFFIX))
+                .sorted()
+                .toList();
     }
 
     private static Path quarantine(Path file) throws IOException {

@@ -1,5 +1,6 @@
 package io.e3fx.client.http;
 
+import io.e3fx.text.GoFormat;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -57,7 +58,7 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
 
     /** Creates a request for a v2 key, normalizing its path. */
     public static RawRequest ofKey(String method, String key) {
-        return of(method, "/v2/keys" + UrlKeyPath.clean(key));
+        return of(method, "/v2/keys" + GoFormat.cleanPath(key));
     }
 
     /**
@@ -93,7 +94,7 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
 
     /** Returns the segments of the path, without empty ones and with {@code .} and {@code ..} resolved. */
     public List<String> segments() {
-        String clean = UrlKeyPath.clean(path).substring(1);
+        String clean = GoFormat.cleanPath(path).substring(1);
         return clean.isEmpty() ? List.of() : List.of(clean.split("/", -1));
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.client.http;
 
+import io.e3fx.text.GoFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -104,7 +105,7 @@ public record Request(Method method, String path, SortedMap<String, String> quer
 
     /** Creates a request for a v2 key, normalizing its path. */
     public static Request ofKey(Method method, String key) {
-        return of(method, "/v2/keys" + UrlKeyPath.clean(key));
+        return of(method, "/v2/keys" + GoFormat.cleanPath(key));
     }
 
     /**
@@ -112,9 +113,7 @@ public record Request(Method method, String path, SortedMap<String, String> quer
      * allows listing and watching {@code /app/}, but not {@code /app}.
      */
     public static Request ofDirectory(Method method, String key) {
-        String clean = UrlKeyPath.clean(key);
-        boolean hasSlash = clean.length() > 1 && key.endsWith("/");
-        return of(method, "/v2/keys" + clean + (hasSlash ? "/" : ""));
+        return of(method, "/v2/keys" + GoFormat.canonicalPath(key));
     }
 
     /**

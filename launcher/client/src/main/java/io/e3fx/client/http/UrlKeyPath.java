@@ -2,8 +2,6 @@ package io.e3fx.client.http;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
 
 /** Converts keys to URL paths. */
 final class UrlKeyPath {
@@ -12,22 +10,6 @@ final class UrlKeyPath {
     private static final char[] HEX = "0123456789ABCDEF".toCharArray();
 
     private UrlKeyPath() {}
-
-    /**
-     * Normalizes a key as members do: one leading slash, no trailing slash, and no empty, {@code .} or {@code ..}
-     * segment. Members redirect any other form to this one.
-     */
-    static String clean(String key) {
-        Deque<String> parts = new ArrayDeque<>();
-        for (String part : key.split("/", -1)) {
-            switch (part) {
-                case "", "." -> {}
-                case ".." -> parts.pollLast();
-                default -> parts.addLast(part);
-            }
-        }
-        return "/" + String.join("/", parts);
-    }
 
     /** Percent-encodes all characters except slashes and the unreserved characters of RFC 3986. */
     static String encode(String path) {

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -199,27 +198,11 @@ public record TlsFiles(
     }
 
     /**
-     * Whether the private key belongs to the certificate. Checks this with a test signature, and returns true if the
-     * algorithm is unsupported.
+     * Whether the private key belongs to the certificate. Returns true if the algorithm is unsupported.
      */
     private static boolean isKeyPair(PrivateKey key, X509Certificate certificate) {
-        String kind = certificate.getPublicKey().getAlgorithm();
-        if (!key.getAlgorithm().equals(kind)) {
-            return false;
-        }
         try {
-            Signature signature = Signature.getInstance(
-                    switch (kind) {
-                        case "RSA" -> "SHA256withRSA";
-                        case "EC" -> "SHA256withECDSA";
-                        default -> kind;
-                    });
-            signature.initSign(key);
-            signature.update(new byte[1]);
-            byte[] signed = signature.sign();
-            signature.initVerify(certificate.getPublicKey());
-            signature.update(new byte[1]);
-            return signature.verify(signed);
+            return Pem.isKeyPair(key, certificate);
         } catch (java.security.SignatureException | java.security.InvalidKeyException _) {
             return false;
         } catch (GeneralSecurityException _) {

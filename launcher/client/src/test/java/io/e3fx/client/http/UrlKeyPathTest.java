@@ -2,6 +2,7 @@ package io.e3fx.client.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.text.GoFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +23,7 @@ class UrlKeyPathTest {
         "/a b, /a b"
     })
     void normalizesKeysLikeTheServer(String key, String clean) {
-        assertThat(UrlKeyPath.clean(key)).isEqualTo(clean);
+        assertThat(GoFormat.cleanPath(key)).isEqualTo(clean);
     }
 
     @ParameterizedTest

@@ -93,7 +93,8 @@ public final class LogTail {
         return new String(text, StandardCharsets.UTF_8).lines().toList();
     }
 
-    private static byte[] bytes(Path file, long from) throws IOException {
+    /** Reads a log from an offset to its end. A missing file is empty. */
+    static byte[] bytes(Path file, long from) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
             // The size fits into an int, because NodeLog rotates the log at 4 MiB.
             ByteBuffer rest = ByteBuffer.allocate((int) Math.max(0, channel.size() - from));

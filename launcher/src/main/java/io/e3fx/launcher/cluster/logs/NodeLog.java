@@ -1,7 +1,6 @@
 package io.e3fx.launcher.cluster.logs;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,14 +59,9 @@ public final class NodeLog {
 
     /** Returns the last lines that the latest process wrote, or an empty list if the file cannot be read. */
     public synchronized List<String> lastLines() {
-        try (FileChannel channel = FileChannel.open(file)) {
-            long size = channel.size();
-            long from = Math.max(runStartOffset, size - TAIL_BYTES);
-            ByteBuffer tail = ByteBuffer.allocate((int) Math.max(0, size - from));
-            while (tail.hasRemaining() && channel.read(tail, from + tail.position()) >= 0) {
-                // Read until the buffer is full or the file ends.
-            }
-            String text = new String(tail.array(), 0, tail.position(), StandardCharsets.UTF_8);
+        try {
+            long from = Math.max(runStartOffset, Files.size(file) - TAIL_BYTES);
+            String text = new String(LogTail.bytes(file, from), StandardCharsets.UTF_8);
             List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();
             return List.copyOf(lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size()));
         } catch (IOException e) {

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
 
@@ -61,12 +60,7 @@ public interface PortProbe {
      */
     private static boolean acceptsConnections(int port) {
         final int timeoutMillis = 200;
-        try (Socket socket = Sockets.direct()) {
-            socket.connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), timeoutMillis);
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
+        return Sockets.accepts(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), timeoutMillis);
     }
 
     private static boolean canBind(ListenAddress address, int port) {

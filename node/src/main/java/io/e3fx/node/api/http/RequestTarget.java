@@ -3,8 +3,7 @@ package io.e3fx.node.api.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.ArrayList;
-import java.util.List;
+import io.e3fx.text.GoFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -93,18 +92,7 @@ public record RequestTarget(String authority, String path, String query, boolean
         if (!path.contains("//") && !path.contains("/.")) {
             return path.startsWith("/") ? path : "/" + path;
         }
-        List<String> parts = new ArrayList<>();
-        for (String part : path.split("/", -1)) {
-            if (part.equals("..")) {
-                if (!parts.isEmpty()) {
-                    parts.removeLast();
-                }
-            } else if (!part.isEmpty() && !part.equals(".")) {
-                parts.add(part);
-            }
-        }
-        String clean = "/" + String.join("/", parts);
-        return path.endsWith("/") && !parts.isEmpty() ? clean + "/" : clean;
+        return GoFormat.canonicalPath(path);
     }
 
     /** Returns the redirect location for a non-canonical path: the escaped canonical path and the original query. */

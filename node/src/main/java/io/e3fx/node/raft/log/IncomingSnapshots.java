@@ -43,12 +43,8 @@ final class IncomingSnapshots {
     }
 
     private static List<Path> transfers(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.getFileName().toString().startsWith(TRANSFER))
-                    .toList();
-        }
+        return Folders.children(folder).stream()
+                .filter(file -> file.getFileName().toString().startsWith(TRANSFER))
+                .toList();
     }
 }

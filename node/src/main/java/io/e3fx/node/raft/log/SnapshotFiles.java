@@ -217,14 +217,10 @@ public final class SnapshotFiles implements StateMachineStorage {
     }
 
     private static List<Found> listSnapshots(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.flatMap(path -> Found.of(path).stream())
-                    .sorted((one, other) -> other.termIndex().compareTo(one.termIndex()))
-                    .toList();
-        }
+        return Folders.children(folder).stream()
+                .flatMap(path -> Found.of(path).stream())
+                .sorted((one, other) -> other.termIndex().compareTo(one.termIndex()))
+                .toList();
     }
 
     private record Found(Path path, TermIndex termIndex) {

@@ -9,6 +9,7 @@ import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlException;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlSession;
+import io.e3fx.text.GoFormat;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ final class RoleCommand extends CommandGroup {
             if (path == null || path.isEmpty()) {
                 throw CtlException.badArguments("No path specified; please use `--path`");
             }
-            String canonical = canonical(path);
+            String canonical = GoFormat.canonicalPath(path);
             if (!canonical.equals(path)) {
                 throw CtlException.badArguments("Not canonical path; please use `--path=" + canonical + "`");
             }
@@ -72,24 +73,6 @@ final class RoleCommand extends CommandGroup {
                 throw CtlException.badArguments("Please specify exactly one of --read, --write or --readwrite");
             }
             return given.getFirst();
-        }
-
-        /** Adds a leading slash and resolves empty, "." and ".." segments. A trailing slash is preserved. */
-        private static String canonical(String path) {
-            List<String> parts = new ArrayList<>();
-            for (String part : path.split("/", -1)) {
-                switch (part) {
-                    case "", "." -> {}
-                    case ".." -> {
-                        if (!parts.isEmpty()) {
-                            parts.removeLast();
-                        }
-                    }
-                    default -> parts.add(part);
-                }
-            }
-            String joined = "/" + String.join("/", parts);
-            return path.endsWith("/") && !parts.isEmpty() ? joined + "/" : joined;
         }
     }
 

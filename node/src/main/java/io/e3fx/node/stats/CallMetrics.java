@@ -17,36 +17,35 @@ public final class CallMetrics {
     private final Counter sent;
 
     CallMetrics(PrometheusRegistry registry) {
-        started = Counter.builder()
-                .name("grpc_server_started")
-                .help("Total number of RPCs started, over gRPC and its JSON gateway.")
-                .labelNames("grpc_type", "grpc_service", "grpc_method")
-                .withoutExemplars()
-                .register(registry);
-        handled = Counter.builder()
-                .name("grpc_server_handled")
-                .help("Total number of RPCs completed, by status.")
-                .labelNames("grpc_type", "grpc_service", "grpc_method", "grpc_code")
-                .withoutExemplars()
-                .register(registry);
-        handling = Histogram.builder()
-                .name("grpc_server_handling_seconds")
-                .help("Latency of RPCs from start to completion.")
-                .labelNames("grpc_type", "grpc_service", "grpc_method")
-                .classicOnly()
-                .classicUpperBounds(SECONDS)
-                .withoutExemplars()
-                .register(registry);
+        started = Metrics.counter(
+                registry,
+                "grpc_server_started",
+                "Total number of RPCs started, over gRPC and its JSON gateway.",
+                "grpc_type",
+                "grpc_service",
+                "grpc_method");
+        handled = Metrics.counter(
+                registry,
+                "grpc_server_handled",
+                "Total number of RPCs completed, by status.",
+                "grpc_type",
+                "grpc_service",
+                "grpc_method",
+                "grpc_code");
+        handling = Metrics.histogram(
+                registry,
+                "grpc_server_handling_seconds",
+                "Latency of RPCs from start to completion.",
+                SECONDS,
+                "grpc_type",
+                "grpc_service",
+                "grpc_method");
         received = bytes("etcd_network_client_grpc_received_bytes", "from", registry);
         sent = bytes("etcd_network_client_grpc_sent_bytes", "to", registry);
     }
 
     private static Counter bytes(String name, String direction, PrometheusRegistry registry) {
-        return Counter.builder()
-                .name(name)
-                .help("Total bytes of messages " + direction + " v3 API clients.")
-                .withoutExemplars()
-                .register(registry);
+        return Metrics.counter(registry, name, "Total bytes of messages " + direction + " v3 API clients.");
     }
 
     /**

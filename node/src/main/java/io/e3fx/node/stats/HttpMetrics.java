@@ -51,14 +51,14 @@ public final class HttpMetrics {
     }
 
     HttpMetrics(PrometheusRegistry registry) {
-        durations = Histogram.builder()
-                .name("e3fx_http_request_duration_seconds")
-                .help("Latency from the request headers to the end of the response, excluding watches.")
-                .labelNames("endpoint", "method", "code")
-                .classicOnly()
-                .classicUpperBounds(SECONDS)
-                .withoutExemplars()
-                .register(registry);
+        durations = Metrics.histogram(
+                registry,
+                "e3fx_http_request_duration_seconds",
+                "Latency from the request headers to the end of the response, excluding watches.",
+                SECONDS,
+                "endpoint",
+                "method",
+                "code");
         for (Endpoint endpoint : Endpoint.values()) {
             Map<String, Series> ofEndpoint = new TreeMap<>();
             Stream.concat(METHODS.stream(), Stream.of(OTHER_METHOD))

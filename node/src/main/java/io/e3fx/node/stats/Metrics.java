@@ -44,15 +44,30 @@ public final class Metrics {
             counter("etcd_mvcc_txn", "Total number of transactions applied by this member from the log.");
 
     private CounterDataPoint counter(String name, String help) {
-        return Counter.builder().name(name).help(help).withoutExemplars().register(registry);
+        return counter(registry, name, help);
+    }
+
+    static Counter counter(PrometheusRegistry registry, String name, String help, String... labels) {
+        return Counter.builder()
+                .name(name)
+                .help(help)
+                .labelNames(labels)
+                .withoutExemplars()
+                .register(registry);
     }
 
     private DistributionDataPoint diskHistogram(String name, String help) {
+        return histogram(registry, name, help, DISK_SECONDS);
+    }
+
+    static Histogram histogram(
+            PrometheusRegistry registry, String name, String help, double[] bounds, String... labels) {
         return Histogram.builder()
                 .name(name)
                 .help(help)
+                .labelNames(labels)
                 .classicOnly()
-                .classicUpperBounds(DISK_SECONDS)
+                .classicUpperBounds(bounds)
                 .withoutExemplars()
                 .register(registry);
     }

@@ -29,27 +29,20 @@ public final class PeerMetrics {
             CounterDataPoint failures) {}
 
     PeerMetrics(PrometheusRegistry registry) {
-        roundTrips = Histogram.builder()
-                .name("etcd_network_peer_round_trip_time_seconds")
-                .help("Round-trip time of entries and heartbeats sent to a follower.")
-                .labelNames("To")
-                .classicOnly()
-                .classicUpperBounds(SECONDS)
-                .withoutExemplars()
-                .register(registry);
-        sentBytes = counter("etcd_network_peer_sent_bytes", "Total bytes of entries sent.", "To")
-                .register(registry);
-        receivedBytes = counter("etcd_network_peer_received_bytes", "Total bytes of entries received.", "From")
-                .register(registry);
-        failures = counter(
-                        "etcd_network_peer_sent_failures",
-                        "Total number of entries and heartbeats that a follower did not respond to.",
-                        "To")
-                .register(registry);
-    }
-
-    private static Counter.Builder counter(String name, String help, String label) {
-        return Counter.builder().name(name).help(help).labelNames(label).withoutExemplars();
+        roundTrips = Metrics.histogram(
+                registry,
+                "etcd_network_peer_round_trip_time_seconds",
+                "Round-trip time of entries and heartbeats sent to a follower.",
+                SECONDS,
+                "To");
+        sentBytes = Metrics.counter(registry, "etcd_network_peer_sent_bytes", "Total bytes of entries sent.", "To");
+        receivedBytes = Metrics.counter(
+                registry, "etcd_network_peer_received_bytes", "Total bytes of entries received.", "From");
+        failures = Metrics.counter(
+                registry,
+                "etcd_network_peer_sent_failures",
+                "Total number of entries and heartbeats that a follower did not respond to.",
+                "To");
     }
 
     /** Records the round-trip time of an append request or heartbeat. */

@@ -15,7 +15,7 @@ interface AuthCollection {
     void get(ServerExchange exchange, String name);
 
     /** Creates or updates a user or role from the request body. */
-    void put(ServerExchange exchange, String name, byte[] body);
+    void put(ServerExchange exchange, String name, byte[] body) throws GoJson.MismatchException;
 
     void delete(ServerExchange exchange, String name);
 }

@@ -14,7 +14,6 @@ import io.e3fx.node.v2.V2AuthChange;
  * auth-off). Thread-safe and non-blocking.
  */
 final class AuthEndpoint {
-    static final String INVALID_JSON = "Invalid JSON in request body.";
     private static final String ENABLE = "/v2/auth/enable";
     private static final String USERS = "/v2/auth/users";
     private static final String ROLES = "/v2/auth/roles";
@@ -96,7 +95,7 @@ final class AuthEndpoint {
         switch (exchange.method()) {
             case "GET" -> asRoot(exchange, () -> collection.get(exchange, name));
             case "PUT" ->
-                asRoot(exchange, () -> context.readJson(exchange, body -> collection.put(exchange, name, body)));
+                asRoot(exchange, () -> context.readJson(exchange, body -> put(exchange, collection, name, body)));
             case "DELETE" -> asRootAfterBody(exchange, () -> collection.delete(exchange, name));
             default -> exchange.respondMethodNotAllowed("GET,PUT,DELETE");
         }
@@ -133,6 +132,14 @@ final class AuthEndpoint {
         } catch (RequestParameters.MalformedException _) {
             exchange.respondMessage(500, "Internal Server Error");
             return false;
+        }
+    }
+
+    private static void put(ServerExchange exchange, AuthCollection collection, String name, byte[] body) {
+        try {
+            collection.put(exchange, name, body);
+        } catch (GoJson.MismatchException _) {
+            exchange.respondMessage(400, "Invalid JSON in request body.");
         }
     }
 }

@@ -38,14 +38,8 @@ final class RoleCollection implements AuthCollection {
     }
 
     @Override
-    public void put(ServerExchange exchange, String name, byte[] body) {
-        RoleRequest request;
-        try {
-            request = RoleRequest.read(body);
-        } catch (GoJson.MismatchException _) {
-            exchange.respondMessage(400, AuthEndpoint.INVALID_JSON);
-            return;
-        }
+    public void put(ServerExchange exchange, String name, byte[] body) throws GoJson.MismatchException {
+        RoleRequest request = RoleRequest.read(body);
         if (!request.name().equals(name)) {
             exchange.respondMessage(400, "Role JSON name does not match the name in the URL");
         } else if (!request.isUpdate()) {

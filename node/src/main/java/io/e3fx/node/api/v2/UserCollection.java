@@ -48,14 +48,8 @@ final class UserCollection implements AuthCollection {
     }
 
     @Override
-    public void put(ServerExchange exchange, String name, byte[] body) {
-        UserRequest request;
-        try {
-            request = UserRequest.read(body);
-        } catch (GoJson.MismatchException _) {
-            exchange.respondMessage(400, AuthEndpoint.INVALID_JSON);
-            return;
-        }
+    public void put(ServerExchange exchange, String name, byte[] body) throws GoJson.MismatchException {
+        UserRequest request = UserRequest.read(body);
         if (!request.name().equals(name)) {
             exchange.respondMessage(400, "User JSON name does not match the name in the URL");
         } else if (request.isUpdate() && !request.roles().isEmpty()) {

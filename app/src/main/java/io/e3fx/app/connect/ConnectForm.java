@@ -76,19 +76,6 @@ public record ConnectForm(
         }
     }
 
-    /** A form without a tunnel. */
-    public ConnectForm(
-            String addresses,
-            String user,
-            String password,
-            Files files,
-            String mapping,
-            String start,
-            Set<WriteCaution> cautions,
-            char separator) {
-        this(addresses, user, password, files, mapping, start, cautions, separator, "", "", "", "");
-    }
-
     /**
      * The TLS settings. Each string may be empty.
      *
@@ -112,12 +99,8 @@ public record ConnectForm(
             serverName = serverName.strip();
         }
 
-        public Files(String ca, String certificate, String key, String password, TlsFiles.Check check) {
-            this(ca, certificate, key, password, check, Location.LOCAL, "");
-        }
-
         public static Files none() {
-            return new Files("", "", "", "", TlsFiles.Check.ON);
+            return new Files("", "", "", "", TlsFiles.Check.ON, Location.LOCAL, "");
         }
 
         static Files of(TlsFiles files, Location location) {
@@ -179,12 +162,8 @@ public record ConnectForm(
         }
     }
 
-    public static ConnectForm of(String addresses) {
-        return of(addresses, TreePath.SLASH);
-    }
-
     public static ConnectForm of(String addresses, char separator) {
-        return new ConnectForm(addresses, "", "", Files.none(), "", "", Set.of(), separator);
+        return new ConnectForm(addresses, "", "", Files.none(), "", "", Set.of(), separator, "", "", "", "");
     }
 
     /** Returns a copy with the given passwords for the user and the private key. */

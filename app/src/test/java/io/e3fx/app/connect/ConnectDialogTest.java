@@ -113,7 +113,7 @@ class ConnectDialogTest {
     @Test
     void pastedSshCommandSetsTunnelAndRemoteFiles(FxRobot robot) {
         robot.interact(() -> {
-            dialog.show(Connection.of(ConnectForm.of("")).named("n"));
+            dialog.show(Connection.of(ConnectForm.of("", '/')).named("n"));
             type(robot, "#address", "ssh -i '/my key' node etcdctl --endpoints 127.0.0.1:1 --cacert /ca get a");
             robot.lookup("#connection-save").queryButton().fire();
             robot.lookup("#connection-save").queryButton().fire();
@@ -127,7 +127,7 @@ class ConnectDialogTest {
     @Test
     void sshCommandAsHostFillsOnlyTheTunnel(FxRobot robot) {
         robot.interact(() -> {
-            dialog.show(Connection.of(ConnectForm.of("a:1")).named("n"));
+            dialog.show(Connection.of(ConnectForm.of("a:1", '/')).named("n"));
             type(robot, "#connect-ssh", "ssh -i ~/.ssh/ops.pem -p 2222 me@node");
             robot.lookup("#connection-save").queryButton().fire();
             robot.lookup("#connection-save").queryButton().fire();
@@ -141,7 +141,7 @@ class ConnectDialogTest {
     @Test
     void pastedKubectlCommandOffersTunnelToThePod(FxRobot robot) {
         robot.interact(() -> {
-            dialog.show(Connection.of(ConnectForm.of("")).named("n"));
+            dialog.show(Connection.of(ConnectForm.of("", '/')).named("n"));
             type(robot, "#address", "kubectl --context prod exec etcd-0 -- etcdctl --endpoints 127.0.0.1:2379 get a");
             robot.lookup("#connection-save").queryButton().fire();
             robot.lookup("#connection-save").queryButton().fire();
@@ -155,7 +155,7 @@ class ConnectDialogTest {
     @Test
     void pastedDockerCommandNeverFallsBackToTheDefaultAddress(FxRobot robot) {
         robot.interact(() -> {
-            dialog.show(Connection.of(ConnectForm.of("")).named("n"));
+            dialog.show(Connection.of(ConnectForm.of("", '/')).named("n"));
             type(robot, "#address", "docker exec etcd etcdctl --endpoints 127.0.0.1:2379 get a");
             robot.lookup("#connection-save").queryButton().fire();
             robot.lookup("#connection-save").queryButton().fire();
@@ -169,7 +169,7 @@ class ConnectDialogTest {
     @Test
     void showsFailedStepInline(FxRobot robot) throws Exception {
         int port = kit.freeEndpoint().port();
-        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of("127.0.0.1:" + port))));
+        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of("127.0.0.1:" + port, '/'))));
         expect(() -> robot.lookup("#check-TCP").query().getStyleClass().contains("step-failed"));
         assertThat(robot.lookup("#check-TCP").query().getAccessibleText()).contains("failed", "127.0.0.1:" + port);
         assertThat(robot.lookup("#check-VERSION").query().getStyleClass()).contains("step-waiting");
@@ -274,7 +274,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
             robot.interact(() -> {
                 ConnectPrompts.askPassword(
                         Window.getWindows().getFirst(),
-                        Connection.of(ConnectForm.of("")),
+                        Connection.of(ConnectForm.of("", '/')),
                         false,
                         Texts.load(),
                         result ->
@@ -307,7 +307,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     @Test
     void invalidFieldOpensAndMarksItsSectionUntilItIsEdited(FxRobot robot) {
         robot.interact(() -> {
-            dialog.show(Connection.of(ConnectForm.of(kit.freeEndpoint().toString())));
+            dialog.show(Connection.of(ConnectForm.of(kit.freeEndpoint().toString(), '/')));
             type(robot, "#connect-metrics", "ftp://h");
             robot.lookup("#dialog-action").queryButton().fire();
         });
@@ -321,7 +321,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     void adviceOpensItsField(FxRobot robot) {
         TestCluster cluster = kit.cluster(1, MemberFlags.DEFAULT.withoutV2());
         cluster.enableAuth();
-        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of(cluster.url()))));
+        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of(cluster.url(), '/'))));
         expect(() -> mark(robot, "general").equals("Has an error"));
         robot.clickOn("#connect-tls");
         robot.interact(() -> robot.lookup("#check-edit-USER").queryButton().fire());
@@ -334,14 +334,14 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
 
     @Test
     void opensWithFocusOnFirstEmptyField(FxRobot robot) throws Exception {
-        robot.interact(() -> dialog.show(Connection.of(ConnectForm.of("http://127.0.0.1:1"))));
+        robot.interact(() -> dialog.show(Connection.of(ConnectForm.of("http://127.0.0.1:1", '/'))));
         expect(() -> isFullyVisible(robot, "#connect-password") && isFullyVisible(robot, "#dialog-action"));
         assertThat(robot.lookup("#connect-user").query().isFocused()).isTrue();
     }
 
     @Test
     void tabKeyMovesFocusOutOfMappingField(FxRobot robot) {
-        robot.interact(() -> dialog.show(Connection.of(ConnectForm.of(""))));
+        robot.interact(() -> dialog.show(Connection.of(ConnectForm.of("", '/'))));
         robot.clickOn("#connect-advanced");
         TextArea mapping = robot.lookup("#connect-mapping").queryAs(TextArea.class);
         robot.interact(mapping::requestFocus);
@@ -352,13 +352,13 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
 
     @Test
     void showsInvalidAddressErrorInline(FxRobot robot) throws Exception {
-        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of("ftp://h"))));
+        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of("ftp://h", '/'))));
         expect(() -> robot.lookup("#dialog-problem").query().isVisible());
     }
 
     @Test
     void savesAllFieldsOnceConnectionIsNamed(FxRobot robot) throws Exception {
-        robot.interact(() -> dialog.show(Connection.of(ConnectForm.of("https://a:2379"))));
+        robot.interact(() -> dialog.show(Connection.of(ConnectForm.of("https://a:2379", '/'))));
         robot.interact(() -> robot.lookup("#connection-save").queryButton().fire());
         assertThat(robot.lookup("#connection-name-problem").query().isVisible()).isTrue();
         assertThat(saved).isEmpty();
@@ -382,19 +382,24 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
                                 "https://a:2379",
                                 "root",
                                 "",
-                                new ConnectForm.Files("/pki/ca.crt", "", "", "", TlsFiles.Check.ON),
+                                new ConnectForm.Files(
+                                        "/pki/ca.crt", "", "", "", TlsFiles.Check.ON, ConnectForm.Location.LOCAL, ""),
                                 "",
                                 "",
                                 Set.of(WriteCaution.PRODUCTION),
-                                '/')));
+                                '/',
+                                "",
+                                "",
+                                "",
+                                "")));
     }
 
     @Test
     void savedConnectionsAreOfferedByName(FxRobot robot) {
         robot.interact(() -> {
-            Connection any = Connection.of(ConnectForm.of("http://kept:1"));
+            Connection any = Connection.of(ConnectForm.of("http://kept:1", '/'));
             dialog.offer(List.of(any.named("web"), any.named("Orders"), any.named("billing")));
-            dialog.show(Connection.of(ConnectForm.of("")));
+            dialog.show(Connection.of(ConnectForm.of("", '/')));
             MenuButton choice = robot.lookup("#connect-fill").queryAs(MenuButton.class);
             assertThat(((Menu) choice.getItems().getFirst()).getItems())
                     .extracting(MenuItem::getText)
@@ -405,9 +410,10 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     @Test
     void selectingSavedConnectionFillsTheFields(FxRobot robot) {
         robot.interact(() -> {
-            Connection kept = Connection.of(ConnectForm.of("http://kept:1")).named("kept");
+            Connection kept =
+                    Connection.of(ConnectForm.of("http://kept:1", '/')).named("kept");
             dialog.offer(List.of(kept));
-            dialog.show(Connection.of(ConnectForm.of("")));
+            dialog.show(Connection.of(ConnectForm.of("", '/')));
             MenuButton choice = robot.lookup("#connect-fill").queryAs(MenuButton.class);
             ((Menu) choice.getItems().getFirst()).getItems().getFirst().fire();
             assertThat(robot.lookup("#address").queryAs(TextField.class).getText())
@@ -467,7 +473,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     void cancellingCheckEnablesConnectAgain(FxRobot robot) throws Exception {
         TestCluster silent = kit.cluster();
         silent.member("m1").freeze();
-        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of(silent.url()))));
+        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of(silent.url(), '/'))));
         expect(() -> robot.lookup("#check-TCP").query().getStyleClass().contains("step-done"));
         robot.interact(() -> robot.lookup("#check-cancel").queryButton().fire());
         expect(() -> !robot.lookup("#dialog-action").query().isDisabled());
@@ -479,7 +485,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
         TestCluster cluster = kit.cluster(1, MemberFlags.DEFAULT.withoutV2());
         cluster.enableAuth();
         Endpoint endpoint = cluster.endpoints().getFirst();
-        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of(endpoint.toString()))));
+        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of(endpoint.toString(), '/'))));
         expect(() -> robot.lookup("#check-AUTH").query().getStyleClass().contains("step-failed"));
         expect(() -> robot.lookup("#check-anyway").query().isVisible());
         robot.interact(() -> robot.lookup("#check-anyway").queryButton().fire());
@@ -492,7 +498,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     void editDiscardsTheCheckAndKeepsItsAdvice(String input, FxRobot robot) {
         TestCluster cluster = kit.cluster(1, MemberFlags.DEFAULT.withoutV2());
         cluster.enableAuth();
-        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of(cluster.url()))));
+        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of(cluster.url(), '/'))));
         kit.clock().settle();
         robot.interact(() -> type(robot, "#connection-name", "A name is not checked"));
         expect(() -> robot.lookup("#check-anyway").query().isVisible());
@@ -514,7 +520,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
     void editDuringACheckKeepsItFromConnecting(FxRobot robot) {
         TestCluster cluster = kit.cluster();
         Hold response = cluster.traffic().holdNextResponse(_ -> true);
-        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of(cluster.url()))));
+        robot.interact(() -> dialog.showAndCheck(Connection.of(ConnectForm.of(cluster.url(), '/'))));
         expect(() -> robot.lookup("#check-cancel").query().isVisible());
 
         robot.interact(robot.lookup("#connect-READ_ONLY").queryAs(CheckBox.class)::fire);

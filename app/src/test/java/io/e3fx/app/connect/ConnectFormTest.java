@@ -19,15 +19,18 @@ class ConnectFormTest {
 
     @Test
     void requiresOnlyAnAddress() throws Exception {
-        ConnectionSettings access = ConnectForm.of("10.0.0.7:2379, https://b:1").access();
+        ConnectionSettings access =
+                ConnectForm.of("10.0.0.7:2379, https://b:1", '/').access();
         assertThat(access.endpoints()).isEqualTo(Endpoint.parseList("http://10.0.0.7:2379,https://b:1"));
     }
 
     @Test
     void addressWithoutSchemeUsesTlsIfTlsIsConfigured() throws Exception {
-        ConnectForm.Files tls = new ConnectForm.Files("", "", "", "", TlsFiles.Check.OFF);
+        ConnectForm.Files tls =
+                new ConnectForm.Files("", "", "", "", TlsFiles.Check.OFF, ConnectForm.Location.LOCAL, "");
 
-        ConnectionSettings access = new ConnectForm("a:1,http://b:2", "", "", tls, "", "", Set.of(), '/').access();
+        ConnectionSettings access =
+                new ConnectForm("a:1,http://b:2", "", "", tls, "", "", Set.of(), '/', "", "", "", "").access();
 
         assertThat(access.addressTexts()).containsExactly("https://a:1", "http://b:2");
     }
@@ -42,14 +45,18 @@ class ConnectFormTest {
                         "http://10.0.0.1:2379 = http://127.0.0.1:12379\n\n http://b:1=http://c:2",
                         " app//team/ ",
                         Set.of(WriteCaution.READ_ONLY),
-                        '/')
+                        '/',
+                        "",
+                        "",
+                        "",
+                        "")
                 .access();
         assertThat(access.credentials())
                 .hasValueSatisfying(u -> assertThat(u.user()).isEqualTo("ada"));
         assertThat(access.start()).isEqualTo(TreePath.of("/app/team"));
         assertThat(access.title()).isEqualTo("ada@h:1/app/team");
         assertThat(access.cautions()).containsExactly(WriteCaution.READ_ONLY);
-        assertThat(ConnectForm.of("h:1").access().start()).isEqualTo(TreePath.ROOT);
+        assertThat(ConnectForm.of("h:1", '/').access().start()).isEqualTo(TreePath.ROOT);
         assertThat(access.addresses().reachable())
                 .hasSize(2)
                 .containsEntry(Endpoint.parse("http://10.0.0.1:2379"), Endpoint.parse("http://127.0.0.1:12379"));
@@ -61,7 +68,7 @@ class ConnectFormTest {
     @Test
     void separatorAppliesToStartDirectoryAndPathParsing() throws Exception {
         ConnectionSettings access = new ConnectForm(
-                        "h:1", "", "", ConnectForm.Files.none(), "", " app:team: ", Set.of(), ':')
+                        "h:1", "", "", ConnectForm.Files.none(), "", " app:team: ", Set.of(), ':', "", "", "", "")
                 .access()
                 .with(ApiVersion.V3);
         assertThat(access.start()).isEqualTo(TreePath.parse("app:team", ':'));
@@ -70,49 +77,61 @@ class ConnectFormTest {
         assertThat(access.path("/")).isEqualTo(access.path("")).isEqualTo(TreePath.ROOT);
         assertThat(access.with(ApiVersion.V2).path("a:b//c/")).isEqualTo(TreePath.of("/a:b/c"));
         assertThat(access.identity())
-                .isNotEqualTo(ConnectForm.of("h:1").access().identity());
+                .isNotEqualTo(ConnectForm.of("h:1", '/').access().identity());
     }
 
     @Test
     void toStringOmitsPassword() {
-        assertThat(new ConnectForm("h:1", "ada", "s3cret", ConnectForm.Files.none(), "", "", Set.of(), '/').toString())
+        assertThat(new ConnectForm(
+                                "h:1", "ada", "s3cret", ConnectForm.Files.none(), "", "", Set.of(), '/', "", "", "", "")
+                        .toString())
                 .doesNotContain("s3cret");
     }
 
     @Test
     void identifiesInvalidField() {
-        assertInvalid(ConnectForm.of(" "), ConnectForm.Field.ADDRESS);
-        assertInvalid(ConnectForm.of("ftp://h"), ConnectForm.Field.ADDRESS);
+        assertInvalid(ConnectForm.of(" ", '/'), ConnectForm.Field.ADDRESS);
+        assertInvalid(ConnectForm.of("ftp://h", '/'), ConnectForm.Field.ADDRESS);
         assertInvalid(
-                new ConnectForm("h:1", "a:b", "", ConnectForm.Files.none(), "", "", Set.of(), '/'),
+                new ConnectForm("h:1", "a:b", "", ConnectForm.Files.none(), "", "", Set.of(), '/', "", "", "", ""),
                 ConnectForm.Field.USER);
         assertInvalid(
                 new ConnectForm(
                         "h:1",
                         "",
                         "",
-                        new ConnectForm.Files("/no/such.pem", "", "", "", TlsFiles.Check.ON),
+                        new ConnectForm.Files(
+                                "/no/such.pem", "", "", "", TlsFiles.Check.ON, ConnectForm.Location.LOCAL, ""),
                         "",
                         "",
                         Set.of(),
-                        '/'),
+                        '/',
+                        "",
+                        "",
+                        "",
+                        ""),
                 ConnectForm.Field.TLS);
         assertInvalid(
                 new ConnectForm(
                         "h:1",
                         "",
                         "",
-                        new ConnectForm.Files("", "", "/k.pem", "", TlsFiles.Check.ON),
+                        new ConnectForm.Files("", "", "/k.pem", "", TlsFiles.Check.ON, ConnectForm.Location.LOCAL, ""),
                         "",
                         "",
                         Set.of(),
-                        '/'),
+                        '/',
+                        "",
+                        "",
+                        "",
+                        ""),
                 ConnectForm.Field.TLS);
         assertInvalid(
-                new ConnectForm("h:1", "", "", ConnectForm.Files.none(), "a b", "", Set.of(), '/'),
+                new ConnectForm("h:1", "", "", ConnectForm.Files.none(), "a b", "", Set.of(), '/', "", "", "", ""),
                 ConnectForm.Field.MAPPING);
         assertInvalid(
-                new ConnectForm("h:1", "", "", ConnectForm.Files.none(), "ftp://a=b", "", Set.of(), '/'),
+                new ConnectForm(
+                        "h:1", "", "", ConnectForm.Files.none(), "ftp://a=b", "", Set.of(), '/', "", "", "", ""),
                 ConnectForm.Field.MAPPING);
     }
 
@@ -127,7 +146,7 @@ class ConnectFormTest {
     @CsvSource({"by-dev, by-dev, /by-dev", "by-dev/, by-dev, /by-dev", "/a//b, /a//b, /a/b", "/a, /a, /a", "'', /, /"})
     void startDirectoryIsUsedAsTypedInV3AndSurvivesAnExport(String typed, String v3, String v2) throws Exception {
         String export = ConnectionsJson.render(
-                List.of(Connection.of(ConnectForm.of("h:1").withLogin("", typed))));
+                List.of(Connection.of(ConnectForm.of("h:1", '/').withLogin("", typed))));
         ConnectionSettings access =
                 ConnectionsJson.parse(export).getFirst().form().access();
 
@@ -150,7 +169,7 @@ class ConnectFormTest {
         "a:1:2, ADDRESS"
     })
     void ipv6AddressNeedsBrackets(String typed, ConnectForm.Field expected) {
-        assertThatThrownBy(() -> ConnectForm.of(typed).access())
+        assertThatThrownBy(() -> ConnectForm.of(typed, '/').access())
                 .isInstanceOfSatisfying(
                         ConnectForm.InvalidFieldException.class,
                         e -> assertThat(e.field()).isEqualTo(expected));

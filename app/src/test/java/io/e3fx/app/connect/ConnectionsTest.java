@@ -121,7 +121,7 @@ class ConnectionsTest {
     }
 
     private static Connection connection(String name, String address) {
-        return Connection.of(ConnectForm.of(address)).named(name);
+        return Connection.of(ConnectForm.of(address, '/')).named(name);
     }
 
     @Test

@@ -15,8 +15,9 @@ class KeychainEditTest {
     private static final Connection ANN = connection("ann", "a:2379", Secrets.KEYCHAIN);
 
     private static Connection connection(String user, String address, Secrets secrets) {
-        var files = new ConnectForm.Files("", "client.pem", "client.key", "", TlsFiles.Check.ON);
-        var form = new ConnectForm(address, user, "", files, "", "", Set.of(), '/');
+        var files = new ConnectForm.Files(
+                "", "client.pem", "client.key", "", TlsFiles.Check.ON, ConnectForm.Location.LOCAL, "");
+        var form = new ConnectForm(address, user, "", files, "", "", Set.of(), '/', "", "", "", "");
         return new Connection(
                 "prod", "", Connection.Kind.OTHER, Connection.Colour.NONE, Optional.empty(), secrets, form);
     }

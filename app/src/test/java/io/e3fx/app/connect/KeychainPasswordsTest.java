@@ -94,8 +94,8 @@ class KeychainPasswordsTest {
     }
 
     private static Connection connection(String address, String key) {
-        var files = new ConnectForm.Files("", "client.pem", key, "", TlsFiles.Check.ON);
-        var form = new ConnectForm(address, "ann", "", files, "", "", Set.of(), '/');
+        var files = new ConnectForm.Files("", "client.pem", key, "", TlsFiles.Check.ON, ConnectForm.Location.LOCAL, "");
+        var form = new ConnectForm(address, "ann", "", files, "", "", Set.of(), '/', "", "", "", "");
         return new Connection(
                 address,
                 "",

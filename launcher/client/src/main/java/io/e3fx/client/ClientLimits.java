@@ -64,4 +64,15 @@ public record ClientLimits(
     public ClientLimits withStrictTimeouts(Duration connect, Duration response) {
         return new ClientLimits(connect, response, response, idleTimeout, maxReplyBytes, maxEventBytes, maxTargetBytes);
     }
+
+    /** Returns a copy that waits this long both for a response and for each further part of it. */
+    public ClientLimits withReadTimeout(Duration timeout) {
+        return new ClientLimits(
+                connectTimeout, timeout, loginTimeout, timeout, maxReplyBytes, maxEventBytes, maxTargetBytes);
+    }
+
+    public ClientLimits withMaxReplyBytes(long maxBytes) {
+        return new ClientLimits(
+                connectTimeout, responseTimeout, loginTimeout, idleTimeout, maxBytes, maxEventBytes, maxTargetBytes);
+    }
 }

@@ -276,15 +276,7 @@ public final class FactsReader {
     }
 
     private Optional<String> get(Endpoint source, String target, Duration timeout) throws InterruptedException {
-        ClientLimits usual = ClientLimits.defaults();
-        ClientLimits limits = new ClientLimits(
-                usual.connectTimeout(),
-                timeout,
-                usual.loginTimeout(),
-                timeout,
-                MAX_METRICS_BYTES,
-                usual.maxEventBytes(),
-                usual.maxTargetBytes());
+        ClientLimits limits = ClientLimits.defaults().withReadTimeout(timeout).withMaxReplyBytes(MAX_METRICS_BYTES);
         try (V2Client http = new V2Client(List.of(source), options.withLimits(limits))) {
             return Optional.of(
                     http.send(RawRequest.parse("GET", target, Optional.empty())).body());

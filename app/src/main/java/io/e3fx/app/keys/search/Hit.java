@@ -61,7 +61,15 @@ public record Hit(
 
     TreeEntry entry() {
         return new TreeEntry(
-                key, isDirectory, "", isDirectory ? 0 : TreeEntry.UNKNOWN_SIZE, expiration, lease, modRevision, 0);
+                key,
+                isDirectory,
+                "",
+                isDirectory ? 0 : TreeEntry.UNKNOWN_SIZE,
+                expiration,
+                lease,
+                modRevision,
+                0,
+                Optional.empty());
     }
 
     /** Keeps the old hit's expiration if the lease is the same, because a v3 watch event has no TTL. */

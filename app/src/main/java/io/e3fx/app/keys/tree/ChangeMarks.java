@@ -91,7 +91,8 @@ public final class ChangeMarks {
                 break;
             }
             if (listed.indexOf(child) < 0) {
-                all = all.plus(new TreeEntry(child, addedBelow(child) > 0, "", 0, Optional.empty(), 0, 0, 0));
+                all = all.plus(new TreeEntry(
+                        child, addedBelow(child) > 0, "", 0, Optional.empty(), 0, 0, 0, Optional.empty()));
             }
         }
         return all;

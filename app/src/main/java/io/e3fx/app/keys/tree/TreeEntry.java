@@ -40,27 +40,6 @@ public record TreeEntry(
 
     public static final int UNKNOWN_SIZE = -1;
 
-    public TreeEntry(
-            TreePath key,
-            boolean isDirectory,
-            String valuePreview,
-            int valueBytes,
-            Optional<Instant> expiration,
-            long lease,
-            long modRevision,
-            long createRevision) {
-        this(
-                key,
-                isDirectory,
-                valuePreview,
-                valueBytes,
-                expiration,
-                lease,
-                modRevision,
-                createRevision,
-                Optional.empty());
-    }
-
     public static TreeEntry of(KeyNode node) {
         return new TreeEntry(
                 node.path(),
@@ -70,17 +49,19 @@ public record TreeEntry(
                 node.expiration().filter(_ -> node.lease() == 0),
                 node.lease(),
                 node.modRevision(),
-                node.createRevision());
+                node.createRevision(),
+                Optional.empty());
     }
 
     /** Creates an entry for a directory that is known to exist, but has not been read. */
     public static TreeEntry directory(TreePath key, long createRevision) {
-        return new TreeEntry(key, true, "", 0, Optional.empty(), 0, createRevision, createRevision);
+        return new TreeEntry(key, true, "", 0, Optional.empty(), 0, createRevision, createRevision, Optional.empty());
     }
 
     /** Creates a directory entry from a marker key, which the web UI e3w stores to represent a directory. */
     static TreeEntry fromDirectoryMarker(KeyRow marker) {
-        return new TreeEntry(marker.path(), true, "", 0, Optional.empty(), 0, marker.modRevision(), 0);
+        return new TreeEntry(
+                marker.path(), true, "", 0, Optional.empty(), 0, marker.modRevision(), 0, Optional.empty());
     }
 
     /** Whether the key was listed without its value. */
@@ -108,7 +89,15 @@ public record TreeEntry(
     /** Returns a copy with the lazily loaded preview, lease and expiration. */
     public TreeEntry with(String preview, long leaseId, Optional<Instant> newExpiration) {
         return new TreeEntry(
-                key, isDirectory, preview, valueBytes, newExpiration, leaseId, modRevision, createRevision);
+                key,
+                isDirectory,
+                preview,
+                valueBytes,
+                newExpiration,
+                leaseId,
+                modRevision,
+                createRevision,
+                Optional.empty());
     }
 
     TreeEntry with(TimeLeft left, Optional<Instant> end) {

@@ -50,11 +50,16 @@ class SettingsFileTest {
                     "https://a:2379,https://b:2379",
                     "root",
                     "",
-                    new ConnectForm.Files("C:\\ca.crt", "c.p12", "", "", TlsFiles.Check.OFF),
+                    new ConnectForm.Files(
+                            "C:\\ca.crt", "c.p12", "", "", TlsFiles.Check.OFF, ConnectForm.Location.LOCAL, ""),
                     "http://x:1 = http://y:1",
                     "app",
                     Set.of(WriteCaution.READ_ONLY),
-                    ':'));
+                    ':',
+                    "",
+                    "",
+                    "",
+                    ""));
 
     @TempDir
     Path folder;
@@ -435,11 +440,15 @@ class SettingsFileTest {
                 "http://a:1",
                 "root",
                 "s3cret",
-                new ConnectForm.Files("", "c", "k", "s3cret", TlsFiles.Check.ON),
+                new ConnectForm.Files("", "c", "k", "s3cret", TlsFiles.Check.ON, ConnectForm.Location.LOCAL, ""),
                 "",
                 "",
                 Set.of(),
-                '/'));
+                '/',
+                "",
+                "",
+                "",
+                ""));
         KnownClusters known =
                 KnownClusters.none().with(List.of(secret)).withOpen(List.of(new OpenCluster.Unsaved(secret)));
         new SettingsFile(folder).save(with(Settings.defaults(), known));

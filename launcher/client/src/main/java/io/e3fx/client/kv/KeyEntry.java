@@ -58,4 +58,10 @@ public record KeyEntry(
     public KeyEntry withKey(Key other) {
         return new KeyEntry(other, value, expiration, ttl, modRevision, createRevision, lease, version);
     }
+
+    /** Returns a copy with the remaining TTL that was read at the given time, or without a TTL. */
+    public KeyEntry withTtl(Optional<Duration> remaining, Instant readAt) {
+        return new KeyEntry(
+                key, value, remaining.map(readAt::plus), remaining, modRevision, createRevision, lease, version);
+    }
 }

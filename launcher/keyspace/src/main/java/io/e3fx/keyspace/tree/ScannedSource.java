@@ -106,16 +106,7 @@ final class ScannedSource implements AutoCloseable {
         if (ttl.isEmpty()) {
             return item;
         }
-        KeyEntry timed = new KeyEntry(
-                key.key(),
-                key.value(),
-                ttl.map(readAt::plus),
-                ttl,
-                key.modRevision(),
-                key.createRevision(),
-                key.lease(),
-                key.version());
-        return new PlanItem<>(timed, item.target(), item.targetState());
+        return new PlanItem<>(key.withTtl(ttl, readAt), item.target(), item.targetState());
     }
 
     @Override

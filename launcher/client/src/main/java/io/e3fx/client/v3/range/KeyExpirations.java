@@ -75,15 +75,7 @@ public final class KeyExpirations {
     }
 
     public KeyEntry withTtl(KeyEntry node, Optional<Duration> ttl) {
-        return new KeyEntry(
-                node.key(),
-                node.value(),
-                ttl.map(calls.scheduler().instant()::plus),
-                ttl,
-                node.modRevision(),
-                node.createRevision(),
-                node.lease(),
-                node.version());
+        return node.withTtl(ttl, calls.scheduler().instant());
     }
 
     private static Optional<Duration> fetch(V3Calls calls, long lease) throws EtcdException, InterruptedException {

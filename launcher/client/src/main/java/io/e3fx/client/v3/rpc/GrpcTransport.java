@@ -64,30 +64,12 @@ final class GrpcTransport implements V3Transport {
 
     @Override
     public GrpcTransport withLongTimeouts() {
-        return new GrpcTransport(
-                this,
-                new ClientLimits(
-                        limits.connectTimeout(),
-                        LONG_TIMEOUT,
-                        limits.loginTimeout(),
-                        LONG_TIMEOUT,
-                        limits.maxReplyBytes(),
-                        limits.maxEventBytes(),
-                        limits.maxTargetBytes()));
+        return new GrpcTransport(this, limits.withReadTimeout(LONG_TIMEOUT));
     }
 
     @Override
     public GrpcTransport withMaxReplyBytes(long maxBytes) {
-        return new GrpcTransport(
-                this,
-                new ClientLimits(
-                        limits.connectTimeout(),
-                        limits.responseTimeout(),
-                        limits.loginTimeout(),
-                        limits.idleTimeout(),
-                        Math.min(maxBytes, limits.maxReplyBytes()),
-                        limits.maxEventBytes(),
-                        limits.maxTargetBytes()));
+        return new GrpcTransport(this, limits.withMaxReplyBytes(Math.min(maxBytes, limits.maxReplyBytes())));
     }
 
     @Override

@@ -137,13 +137,7 @@ public final class Drawer extends BorderPane {
 
     /** Whether the focus is in the pane that is open. */
     public boolean hasFocus() {
-        Node owner = getScene() == null ? null : getScene().getFocusOwner();
-        for (Node node = owner; node != null; node = node.getParent()) {
-            if (node.equals(shown)) {
-                return true;
-            }
-        }
-        return false;
+        return Nodes.ownsFocus(shown);
     }
 
     public void close() {

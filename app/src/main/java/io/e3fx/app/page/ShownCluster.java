@@ -30,14 +30,10 @@ public interface ShownCluster {
     KeyspaceSession session();
 
     /** The local cluster that this tab was opened for, if any. */
-    default Optional<KnownCluster> localCluster() {
-        return Optional.empty();
-    }
+    Optional<KnownCluster> localCluster();
 
     /** Whether this is a local cluster that only auth protects from other computers. */
-    default boolean admitsOtherMachines() {
-        return false;
-    }
+    boolean admitsOtherMachines();
 
     /** Returns the object that reads and writes the cluster's keys. It records each write for undo. */
     KeyAccess access();
@@ -104,9 +100,7 @@ public interface ShownCluster {
     }
 
     /** The settings for shell commands. They lack a password file that is known to be outdated. */
-    default ConnectionSettings shellAccess() {
-        return session().access();
-    }
+    ConnectionSettings shellAccess();
 
     /** Formats requests to {@link #endpoint} as shell commands. */
     default RequestText requestText() {
@@ -119,9 +113,7 @@ public interface ShownCluster {
     }
 
     /** Passes on the settings for shell commands, after a local cluster has been asked about its stored password. */
-    default void verifyLogin(Consumer<ConnectionSettings> action) {
-        action.accept(shellAccess());
-    }
+    void verifyLogin(Consumer<ConnectionSettings> action);
 
     /** Returns a builder of the v2 or v3 requests that correspond to key operations, for display to the user. */
     default ApiRequests apiRequests() {

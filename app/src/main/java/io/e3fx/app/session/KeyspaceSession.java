@@ -103,9 +103,7 @@ public interface KeyspaceSession extends AutoCloseable {
     OptionalLong revision() throws EtcdException, InterruptedException;
 
     /** The keys at earlier revisions. */
-    default Optional<PastRevisions> pastRevisions() {
-        return Optional.empty();
-    }
+    Optional<PastRevisions> pastRevisions();
 
     /**
      * Returns the sampler with which the {@link KubernetesGuard} looks for Kubernetes data; absent if this keyspace
@@ -116,13 +114,9 @@ public interface KeyspaceSession extends AutoCloseable {
     }
 
     /** The history of the keys. */
-    default Optional<PastKeys> past() {
-        return Optional.empty();
-    }
+    Optional<PastKeys> past();
 
-    default Optional<ClusterLeases> leases() {
-        return Optional.empty();
-    }
+    Optional<ClusterLeases> leases();
 
     default Optional<ClusterMembership> membership() {
         return Optional.empty();
@@ -172,9 +166,7 @@ public interface KeyspaceSession extends AutoCloseable {
         return Optional.empty();
     }
 
-    default Optional<ClusterAccounts> accounts() {
-        return Optional.empty();
-    }
+    Optional<ClusterAccounts> accounts();
 
     /** Returns the probe that tests whether the cluster commits writes. */
     default Optional<WriteProbe> writeProbe() {

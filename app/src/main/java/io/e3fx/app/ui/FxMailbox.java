@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
-import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
 
 /**
@@ -35,7 +34,7 @@ public final class FxMailbox {
 
     /** Creates a mailbox that delivers on the next JavaFX pulse. */
     public static FxMailbox onPulse() {
-        return new FxMailbox(Scheduler.SYSTEM, delivery -> Platform.runLater(() -> new OneShot(delivery).start()));
+        return new FxMailbox(Scheduler.SYSTEM, delivery -> Platform.runLater(() -> new NextFrame(delivery).start()));
     }
 
     /** Runs the action on the FX thread at the next pulse. */
@@ -83,21 +82,6 @@ public final class FxMailbox {
             action.run();
         } catch (RuntimeException | Error defect) {
             Defects.report(defect);
-        }
-    }
-
-    /** Runs an action once, on the next frame. */
-    private static final class OneShot extends AnimationTimer {
-        private final Runnable action;
-
-        OneShot(Runnable action) {
-            this.action = action;
-        }
-
-        @Override
-        public void handle(long nowNanos) {
-            stop();
-            action.run();
         }
     }
 }

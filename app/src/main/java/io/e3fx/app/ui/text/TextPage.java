@@ -1,5 +1,6 @@
 package io.e3fx.app.ui.text;
 
+import io.e3fx.app.ui.NextFrame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

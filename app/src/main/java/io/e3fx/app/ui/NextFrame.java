@@ -1,13 +1,13 @@
-package io.e3fx.app.ui.text;
+package io.e3fx.app.ui;
 
 import javafx.animation.AnimationTimer;
 
 /** Runs an action once, before the next frame. Confined to the FX thread. */
-final class NextFrame extends AnimationTimer {
+public final class NextFrame extends AnimationTimer {
 
     private final Runnable action;
 
-    NextFrame(Runnable action) {
+    public NextFrame(Runnable action) {
         this.action = action;
     }
 

@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -44,6 +47,7 @@ public final class Table<T> extends TableView<T> {
     private final Controls ui;
     private final EmptyState empty = new EmptyState();
     private final ObjectProperty<Optional<T>> selected = new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<List<T>> selection = new SimpleObjectProperty<>(List.of());
     private final IntegerProperty redraws = new SimpleIntegerProperty();
     private final Map<TableColumn<T, ?>, Comparator<T>> orders = new HashMap<>();
     private Function<T, ?> identity = row -> row;
@@ -58,11 +62,20 @@ public final class Table<T> extends TableView<T> {
         setMinHeight(0);
         setPlaceholder(empty);
         RowClicks.install(this, event -> RowClicks.<T>item(event).map(identity), this::clicked);
-        getSelectionModel().selectedItemProperty().subscribe(row -> {
-            if (!isReplacing) {
-                selected.set(Optional.ofNullable(row));
+        getSelectionModel().selectedItemProperty().subscribe(_ -> readSelection());
+        getSelectionModel().getSelectedIndices().subscribe(this::readSelection);
+    }
+
+    private void readSelection() {
+        if (!isReplacing) {
+            selected.set(Optional.ofNullable(getSelectionModel().getSelectedItem()));
+            List<T> rows = getSelectionModel().getSelectedItems().stream()
+                    .filter(Objects::nonNull)
+                    .toList();
+            if (!rows.equals(selection.get())) {
+                selection.set(rows);
             }
-        });
+        }
     }
 
     /** Scrolls sideways if the columns cannot shrink to fit, because a constrained table would hide the last ones. */
@@ -211,19 +224,33 @@ public final class Table<T> extends TableView<T> {
         return selected.get();
     }
 
-    /** Replaces the rows. If the selected row is gone, nothing is selected. */
+    /** Like {@link #selectedProperty}, for a table in which several rows can be selected. */
+    public ReadOnlyObjectProperty<List<T>> selectionProperty() {
+        return selection;
+    }
+
+    /** Replaces the rows. Selected rows that remain stay selected, and no other becomes selected. */
     public void setRows(List<T> unsorted) {
         List<T> rows = unsorted.stream().sorted(order()).toList();
         if (rows.equals(getItems())) {
             return;
         }
+        Set<Object> kept = selection.get().stream().map(identity).collect(Collectors.toSet());
         isReplacing = true;
         getItems().setAll(rows);
         getSelectionModel().clearSelection();
-        Optional<T> same = selected().map(identity).flatMap(this::find);
-        same.ifPresent(getSelectionModel()::select);
+        int[] same = IntStream.range(0, rows.size())
+                .filter(row -> kept.contains(identity.apply(rows.get(row))))
+                .toArray();
+        if (same.length > 1) {
+            getSelectionModel().selectIndices(same[0], same);
+        }
+        if (same.length > 0) {
+            getSelectionModel()
+                    .select(selected().map(identity).flatMap(this::find).orElse(rows.get(same[0])));
+        }
         isReplacing = false;
-        selected.set(same);
+        readSelection();
     }
 
     /**

@@ -22,16 +22,13 @@ import io.e3fx.icons.Icon;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
-import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
-import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -66,9 +63,8 @@ final class LeasesView extends BorderPane {
     private final Label note;
     private final BooleanProperty isGranting = new SimpleBooleanProperty();
     private final ObservableValue<Boolean> onScreen = Nodes.onScreen(this);
-    private final ObjectProperty<List<Long>> selected = new SimpleObjectProperty<>(List.of());
+    private final ReadOnlyObjectProperty<List<Long>> selected;
     private boolean isLoadScheduled;
-    private boolean isReplacingRows;
 
     LeasesView(Page page, LeasesViewModel model, Consumer<TreePath> reveal) {
         this.page = page;
@@ -96,7 +92,7 @@ final class LeasesView extends BorderPane {
                 .column("attached", 220, id -> list.isDenied(id) ? ui.text("denied") : text(id, this::preview))
                 .atLeast(130);
         table.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
-        table.getSelectionModel().getSelectedIndices().subscribe(this::readSelection);
+        selected = table.selectionProperty();
         list.setShown(this::shown);
         setTop(header());
         VBox details = details(reveal);
@@ -120,7 +116,7 @@ final class LeasesView extends BorderPane {
             }
         });
         scope.watch(filter.textProperty(), list::setFilter);
-        scope.watch(list.rowsProperty(), this::setRows);
+        scope.watch(list.rowsProperty(), table::setRows);
         scope.onChange(list::load, selected);
         // The question must not open over another page, or for leases that the user has left.
         scope.onChange(model::cancelRead, onScreen, filter.textProperty());
@@ -132,28 +128,6 @@ final class LeasesView extends BorderPane {
                 model.keptAliveProperty(),
                 model.readingProperty(),
                 model.revokingProperty());
-    }
-
-    /** Replaces the rows. Selected leases that remain stay selected, and no other becomes selected. */
-    private void setRows(List<Long> ids) {
-        Set<Long> kept = Set.copyOf(selected.get());
-        isReplacingRows = true;
-        table.setRows(ids);
-        table.getSelectionModel().clearSelection();
-        int[] rows = IntStream.range(0, ids.size())
-                .filter(row -> kept.contains(ids.get(row)))
-                .toArray();
-        if (rows.length > 0) {
-            table.getSelectionModel().selectIndices(rows[0], rows);
-        }
-        isReplacingRows = false;
-        readSelection();
-    }
-
-    private void readSelection() {
-        if (!isReplacingRows) {
-            selected.set(List.copyOf(table.getSelectionModel().getSelectedItems()));
-        }
     }
 
     /** Returns the selected lease, unless several are selected. */

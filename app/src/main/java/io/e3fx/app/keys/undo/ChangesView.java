@@ -142,6 +142,7 @@ final class ChangesView extends BorderPane {
                 .onChange(
                         this::showSelected,
                         table.selectedProperty(),
+                        table.selectionProperty(),
                         page.availability().denial(Need.PUT));
     }
 

@@ -105,7 +105,7 @@ class RealEtcdMembershipIT {
     private Outcome apply(MemberChange change, ObservedCluster cluster) throws Exception {
         return session.membership()
                 .orElseThrow()
-                .apply(new MembershipPlan(change, cluster, Set.of(), Set.of()), () -> false);
+                .apply(new MembershipPlan(change, cluster, Set.of(), Set.of()), () -> false, (_, _) -> {});
     }
 
     private ObservedCluster await(int size) throws InterruptedException {

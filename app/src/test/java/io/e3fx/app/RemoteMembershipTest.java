@@ -205,6 +205,11 @@ class RemoteMembershipTest extends KitWindow {
         confirm();
         assertThat(transfersAndRemovals()).containsExactly("MoveLeader", "MemberRemove");
         assertThat(voters()).isEqualTo(2);
+        assertThat(String.join("\n", ReceivedChange.copyList(driver)))
+                .contains(
+                        "Remove member  m1 " + cluster.member("m1").id() + "  Applied",
+                        "Transfer leadership  m1 → "
+                                + cluster.leader().orElseThrow().name());
     }
 
     @Test

@@ -163,7 +163,7 @@ public final class MaintenanceTool {
         if (members.actions().isLocal() || isLeader(member)) {
             return List.of(new SeparatorMenuItem(), defragment);
         }
-        MenuItem lead = Nodes.menuItem(ui.text("makeLeader"), () -> confirmLeader(member));
+        MenuItem lead = Nodes.menuItem(ui.text("makeLeader"), () -> confirm(Action.MOVE_LEADER, Optional.of(member)));
         lead.setId("make-leader-" + member.name());
         lead.setDisable(!view.enabled(Action.MOVE_LEADER).getValue()
                 || !includes(model.members().leaderCandidates(), member));
@@ -190,20 +190,17 @@ public final class MaintenanceTool {
                 .confirm(start);
     }
 
-    private void confirmLeader(ObservedMember member) {
-        Form form = page.form(Icon.WARNING, "maintenance.MOVE_LEADER");
-        Runnable transfer = moveLeader(form, Optional.of(member));
-        form.paragraph(model.caveat(Action.MOVE_LEADER));
-        confirming(form, Action.MOVE_LEADER, transfer).run();
+    private void confirm(Action action) {
+        confirm(action, Optional.empty());
     }
 
-    private void confirm(Action action) {
+    private void confirm(Action action, Optional<ObservedMember> nextLeader) {
         Form form = page.form(action.isRead() ? MaintenanceView.icon(action) : Icon.WARNING, "maintenance." + action);
         Runnable show = switch (action) {
             case RECLAIM -> confirming(form, action, reclaim(form));
             case COMPACT -> confirming(form, action, compact(form));
             case SNAPSHOT -> snapshot(form);
-            case MOVE_LEADER -> confirming(form, action, moveLeader(form, Optional.empty()));
+            case MOVE_LEADER -> confirming(form, action, moveLeader(form, nextLeader));
             case DEFRAGMENT -> confirming(form.focusingCancel(), action, model::defragment);
             case DISARM -> confirming(form.focusingCancel(), action, () -> model.disarm(Set.of(Alarm.Kind.values())));
             case CHECK -> confirming(form, action, () -> model.checkConsistency(compared));

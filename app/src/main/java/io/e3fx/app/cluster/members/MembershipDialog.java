@@ -215,12 +215,20 @@ final class MembershipDialog extends RequestDialog {
                 .background()
                 .change(
                         intent(plan.change(), typed),
-                        () -> membership.apply(plan, () -> isClosed),
+                        () -> membership.apply(plan, () -> isClosed, this::logTransfer),
                         outcome -> finish(plan, typed, outcome),
                         failure -> fail(
                                 failure.is(Reason.OUTCOME_UNKNOWN) || failure.is(Reason.PERMISSION_DENIED)
                                         ? ui.text("failed." + failure.reason())
                                         : page.describe(failure)));
+    }
+
+    /** Runs on the thread that applies the change. */
+    private void logTransfer(ObservedMember from, ObservedMember to) {
+        Runnable log = () -> page.gate()
+                .log(ChangeKind.MOVE_LEADER, from.name() + " → " + to.name())
+                .accept(ChangeResult.of(ChangeResult.Outcome.APPLIED));
+        page.context().background().mailbox().post(log);
     }
 
     private ChangeIntent<Outcome> intent(MemberChange change, String name) {
@@ -242,8 +250,9 @@ final class MembershipDialog extends RequestDialog {
     }
 
     private String subject(MemberChange change, String name, String id) {
+        String urls = change.peerUrls().stream().map(String::valueOf).collect(Collectors.joining(","));
         boolean isLearner = change instanceof MemberChange.Add add && add.isLearner();
-        return Stream.of(name, id, MemberRow.urls(change.peerUrls()), isLearner ? page.text("role.learner") : "")
+        return Stream.of(name, id, urls, isLearner ? page.text("role.learner") : "")
                 .filter(part -> !part.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(" "));

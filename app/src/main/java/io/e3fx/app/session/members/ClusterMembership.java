@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -45,21 +46,25 @@ public final class ClusterMembership {
     private final V3Client client;
     private final V3Client pollClient;
     private final MemberPollLoop poll;
-    private final VoterCheck voters;
+    private final V2Client http;
 
     public ClusterMembership(V3Client client, V3Client pollClient, V2Client http, MemberPollLoop poll) {
         this.client = client;
         this.pollClient = pollClient;
         this.poll = poll;
-        this.voters = new VoterCheck(client, http);
+        this.http = http;
     }
 
     /**
      * Makes the change if it is still safe and has the effect that the user has confirmed.
      *
+     * @param onTransfer receives the old and the new leader of each transfer, which lasts even if the change is not sent
      * @throws OutcomeUnknownException if the response was lost and the member list does not show the change
      */
-    public Outcome apply(MembershipPlan confirmed, BooleanSupplier isCancelled)
+    public Outcome apply(
+            MembershipPlan confirmed,
+            BooleanSupplier isCancelled,
+            BiConsumer<ObservedMember, ObservedMember> onTransfer)
             throws EtcdException, InterruptedException {
         MemberChange change = confirmed.change();
         ObservedCluster cluster = poll.pollNow();
@@ -72,7 +77,7 @@ public final class ClusterMembership {
             return new Outcome.NotSent(plan);
         }
         if (plan.needsEvidence()) {
-            Set<String> verifiedIds = voters.verifiedIds(plan, isCancelled);
+            Set<String> verifiedIds = new VoterCheck(client, http, onTransfer).verifiedIds(plan, isCancelled);
             if (isCancelled.getAsBoolean()) {
                 return new Outcome.NotSent(plan);
             }

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
@@ -21,7 +22,7 @@ import java.util.regex.Pattern;
  * leadership transfer. The metric {@code etcd_server_is_learner} is no evidence: before 3.6, it stays 0 on a learner that
  * has started from a Raft snapshot. Blocks.
  */
-record VoterCheck(V3Client client, V2Client http) {
+record VoterCheck(V3Client client, V2Client http, BiConsumer<ObservedMember, ObservedMember> onTransfer) {
 
     /** Matches the ID of a member that has voted. Candidates do not ask learners for their votes. */
     private static final Pattern VOTED =
@@ -58,6 +59,7 @@ record VoterCheck(V3Client client, V2Client http) {
                     || (!plan.isSafeWith(verified) && !verified.contains(next.id()));
             if (isNeeded && !isCancelled.getAsBoolean() && transfer(leader, next)) {
                 verified.add(next.id());
+                onTransfer.accept(leader, next);
                 leader = next;
             }
         }

@@ -51,7 +51,6 @@ final class ReceivedChange {
     static List<String> copyList(KitDriver driver) {
         driver.choose(AppCommand.KEYS_PAGE);
         driver.click("My changes");
-        driver.click("Log");
         driver.click("#changeLog-copy");
         return FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString())
                 .lines()

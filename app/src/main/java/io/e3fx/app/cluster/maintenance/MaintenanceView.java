@@ -137,7 +137,7 @@ public final class MaintenanceView extends HBox {
             return ui.texts().get("tasks.ending");
         }
         return now.member().isEmpty()
-                ? ui.texts().get("tasks.working")
+                ? ui.text("working")
                 : ui.text(now.action() + ".working", now.member());
     }
 

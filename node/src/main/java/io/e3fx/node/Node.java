@@ -251,7 +251,8 @@ final class Node implements AutoCloseable {
                         settings.cluster().movedPeers(),
                         consensus.hasPublished(),
                         published,
-                        v3Proposals))
+                        v3Proposals,
+                        PeriodicProposals.TICK))
                 .start();
         // This step is registered last, so it runs first on shutdown.
         opened.push(consensus::prepareToStop);

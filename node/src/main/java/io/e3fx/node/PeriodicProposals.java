@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PeriodicProposals implements AutoCloseable {
     /** The tick interval. As in etcd, a v2 key is deleted within 0.5 s of its expiration (recorded case ttl-expiry). */
-    private static final Duration TICK = Duration.ofMillis(500);
+    static final Duration TICK = Duration.ofMillis(500);
 
     /** The shorter tick interval, used while compaction is freeing memory or while writes may soon fill the quota. */
     private static final Duration FAST_TICK = Duration.ofMillis(20);
@@ -60,18 +60,8 @@ final class PeriodicProposals implements AutoCloseable {
      * @param publication the command that publishes this member's attributes
      * @param hasPublishedBefore false for a member of a new cluster, which has no data to recover
      * @param published called when this member has applied that command and the moves
+     * @param interval the time between ticks, normally {@link #TICK}
      */
-    PeriodicProposals(
-            Consensus consensus,
-            InstantSource clock,
-            Command.Publish publication,
-            MovedPeers movedPeers,
-            boolean hasPublishedBefore,
-            Runnable published,
-            V3PeriodicProposals v3) {
-        this(consensus, clock, publication, movedPeers, hasPublishedBefore, published, v3, TICK);
-    }
-
     PeriodicProposals(
             Consensus consensus,
             InstantSource clock,

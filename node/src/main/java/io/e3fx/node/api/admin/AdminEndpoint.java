@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.toList;
 
 import io.e3fx.json.JsonObject;
 import io.e3fx.node.api.http.Api;
-import io.e3fx.node.api.http.RequestParameters;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.cluster.ClusterMember;
@@ -40,7 +39,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class AdminEndpoint implements Api {
     private static final String PREFIX = "/e3fx/v1/admin";
-    private static final byte[] NO_BODY = new byte[0];
     private static final Logger LOG = LoggerFactory.getLogger(AdminEndpoint.class);
 
     private final ServedMember member;
@@ -154,14 +152,10 @@ public final class AdminEndpoint implements Api {
 
     /** Returns the member named in the query, defaulting to this member; empty if the query is invalid. */
     private Optional<MemberId> requestedMember(ServerExchange exchange) {
-        try {
-            RequestParameters form =
-                    RequestParameters.parse(NO_BODY, exchange.target().queryBytes());
+        return exchange.target().parameters().flatMap(form -> {
             Optional<String> named = form.firstText("member");
             return named.isEmpty() ? Optional.of(member.self().id()) : MemberId.parse(named.get());
-        } catch (RequestParameters.MalformedException _) {
-            return Optional.empty();
-        }
+        });
     }
 
     private void takeSnapshot(ServerExchange exchange) {

@@ -36,7 +36,6 @@ import org.slf4j.LoggerFactory;
  * (docs/administration.md). Thread-safe and non-blocking.
  */
 final class AdminFaults {
-    private static final byte[] NO_BODY = new byte[0];
     private static final Duration MAX_DELAY = Duration.ofMinutes(1);
     private static final String TOO_MANY_FAULTS = "the limit of " + Faults.MAX_ACTIVE + " active faults is reached";
     private static final Logger LOG = LoggerFactory.getLogger(AdminFaults.class);
@@ -254,11 +253,7 @@ final class AdminFaults {
     }
 
     private static RequestParameters form(ServerExchange exchange) throws BadRequestException {
-        try {
-            return RequestParameters.parse(NO_BODY, exchange.target().queryBytes());
-        } catch (RequestParameters.MalformedException _) {
-            throw new BadRequestException("invalid query string");
-        }
+        return exchange.target().parameters().orElseThrow(() -> new BadRequestException("invalid query string"));
     }
 
     private static Optional<MemberId> peer(RequestParameters form) throws BadRequestException {

@@ -1,7 +1,6 @@
 package io.e3fx.node.api.admin;
 
 import io.e3fx.json.JsonObject;
-import io.e3fx.node.api.http.RequestParameters;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
@@ -72,11 +71,6 @@ public record AdminLearners(MembershipChanges changes, int maxLearners, InstantS
     }
 
     private static Optional<String> parameter(ServerExchange exchange, String name) {
-        try {
-            return RequestParameters.parse(new byte[0], exchange.target().queryBytes())
-                    .firstText(name);
-        } catch (RequestParameters.MalformedException _) {
-            return Optional.empty();
-        }
+        return exchange.target().parameters().flatMap(form -> form.firstText(name));
     }
 }

@@ -79,6 +79,15 @@ public record RequestTarget(String authority, String path, String query, boolean
         return query.getBytes(UTF_8);
     }
 
+    /** The parameters of the query; empty if it is malformed. */
+    public Optional<RequestParameters> parameters() {
+        try {
+            return Optional.of(RequestParameters.parse(new byte[0], queryBytes()));
+        } catch (RequestParameters.MalformedException _) {
+            return Optional.empty();
+        }
+    }
+
     /** Returns the bytes of the path after a prefix such as {@code /v2/keys}. */
     public byte[] bytesAfter(String prefix) {
         return path.substring(prefix.length()).getBytes(ISO_8859_1);

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.e3fx.node.api.http.ContentType;
-import io.e3fx.node.api.http.RequestParameters;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.api.http.Utf8;
 import io.e3fx.node.v2.V2AuthChange;
@@ -18,7 +17,6 @@ final class AuthEndpoint {
     private static final String USERS = "/v2/auth/users";
     private static final String ROLES = "/v2/auth/roles";
     static final int SMALL_LISTING = 1 << 10;
-    private static final byte[] NO_BODY = new byte[0];
 
     private final EndpointContext context;
     private final AuthChanges changes;
@@ -126,13 +124,11 @@ final class AuthEndpoint {
      * malformed query here, even though it uses none of the parameters.
      */
     static boolean hasReadableQuery(ServerExchange exchange) {
-        try {
-            RequestParameters.parse(NO_BODY, exchange.target().queryBytes());
-            return true;
-        } catch (RequestParameters.MalformedException _) {
+        boolean isReadable = exchange.target().parameters().isPresent();
+        if (!isReadable) {
             exchange.respondMessage(500, "Internal Server Error");
-            return false;
         }
+        return isReadable;
     }
 
     private static void put(ServerExchange exchange, AuthCollection collection, String name, byte[] body) {

@@ -14,7 +14,6 @@ import io.e3fx.node.v3.RequiredPermission;
 import io.e3fx.node.v3.V3Request;
 import io.e3fx.node.v3.V3Response;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -34,11 +33,7 @@ final class Alarms {
     }
 
     Rpc<AlarmRequest, AlarmResponse> method() {
-        return Rpc.unary(
-                MaintenanceService.SERVICE + "Alarm",
-                List.of("maintenance/alarm"),
-                AlarmRequest.getDefaultInstance(),
-                this::handle);
+        return MaintenanceService.SERVICE.unary("Alarm", "alarm", AlarmRequest.getDefaultInstance(), this::handle);
     }
 
     static Optional<Alarm.Kind> kind(AlarmType type) {
@@ -89,7 +84,7 @@ final class Alarms {
                 applied.state().v3().spaceQuota().alarms().stream()
                         .filter(isRequested)
                         .toList(),
-                context.header(applied, applied.state().v3().revision())));
+                context.header(applied)));
         context.read(
                 call,
                 ServiceContext.Consistency.SERIALIZABLE,

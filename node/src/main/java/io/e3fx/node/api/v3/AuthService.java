@@ -48,7 +48,7 @@ import java.util.stream.Stream;
 
 /** etcd's Auth service: users, roles, tokens, and enabling or disabling auth. */
 final class AuthService {
-    private static final String SERVICE = "/etcdserverpb.Auth/";
+    private static final Service SERVICE = new Service("/etcdserverpb.Auth/", "auth/");
 
     private final ServiceContext context;
     private final PasswordHashing passwords;
@@ -82,8 +82,8 @@ final class AuthService {
                         header -> AuthDisableResponse.newBuilder()
                                 .setHeader(header)
                                 .build()),
-                method("AuthStatus", "status", AuthStatusRequest.getDefaultInstance(), this::status),
-                method(
+                SERVICE.unary("AuthStatus", "status", AuthStatusRequest.getDefaultInstance(), this::status),
+                SERVICE.unary(
                         "Authenticate",
                         "authenticate",
                         AuthenticateRequest.getDefaultInstance(),
@@ -92,9 +92,9 @@ final class AuthService {
 
     private List<Rpc<?, ?>> userMethods() {
         return List.of(
-                method("UserAdd", "user/add", AuthUserAddRequest.getDefaultInstance(), passwords::addUser),
-                method("UserGet", "user/get", AuthUserGetRequest.getDefaultInstance(), this::getUser),
-                method("UserList", "user/list", AuthUserListRequest.getDefaultInstance(), this::listUsers),
+                SERVICE.unary("UserAdd", "user/add", AuthUserAddRequest.getDefaultInstance(), passwords::addUser),
+                SERVICE.unary("UserGet", "user/get", AuthUserGetRequest.getDefaultInstance(), this::getUser),
+                SERVICE.unary("UserList", "user/list", AuthUserListRequest.getDefaultInstance(), this::listUsers),
                 change(
                         "UserDelete",
                         "user/delete",
@@ -103,7 +103,7 @@ final class AuthService {
                         header -> AuthUserDeleteResponse.newBuilder()
                                 .setHeader(header)
                                 .build()),
-                method(
+                SERVICE.unary(
                         "UserChangePassword",
                         "user/changepw",
                         AuthUserChangePasswordRequest.getDefaultInstance(),
@@ -136,8 +136,8 @@ final class AuthService {
                         header -> AuthRoleAddResponse.newBuilder()
                                 .setHeader(header)
                                 .build()),
-                method("RoleGet", "role/get", AuthRoleGetRequest.getDefaultInstance(), this::getRole),
-                method("RoleList", "role/list", AuthRoleListRequest.getDefaultInstance(), this::listRoles),
+                SERVICE.unary("RoleGet", "role/get", AuthRoleGetRequest.getDefaultInstance(), this::getRole),
+                SERVICE.unary("RoleList", "role/list", AuthRoleListRequest.getDefaultInstance(), this::listRoles),
                 change(
                         "RoleDelete",
                         "role/delete",
@@ -146,7 +146,7 @@ final class AuthService {
                         header -> AuthRoleDeleteResponse.newBuilder()
                                 .setHeader(header)
                                 .build()),
-                method(
+                SERVICE.unary(
                         "RoleGrantPermission",
                         "role/grant",
                         AuthRoleGrantPermissionRequest.getDefaultInstance(),
@@ -162,18 +162,13 @@ final class AuthService {
                                 .build()));
     }
 
-    private static <Q extends Message, R extends Message> Rpc<Q, R> method(
-            String name, String gatewayName, Q emptyRequest, Rpc.Unary<Q, R> method) {
-        return Rpc.unary(SERVICE + name, List.of("auth/" + gatewayName), emptyRequest, method);
-    }
-
     private <Q extends Message, R extends Message> Rpc<Q, R> change(
             String name,
             String gatewayName,
             Q emptyRequest,
             Function<Q, V3AuthChange> command,
             Function<ResponseHeader, R> respond) {
-        return method(
+        return SERVICE.unary(
                 name,
                 gatewayName,
                 emptyRequest,
@@ -258,9 +253,7 @@ final class AuthService {
                 ServiceContext.Consistency.LINEARIZABLE,
                 required,
                 responder,
-                applied -> reader.accept(
-                        applied.state().v3Auth(),
-                        context.header(applied, applied.state().v3().revision())));
+                applied -> reader.accept(applied.state().v3Auth(), context.header(applied)));
     }
 
     private void grantPermission(

@@ -34,7 +34,7 @@ import java.util.function.Function;
  * has caught up.
  */
 final class ClusterService {
-    private static final String SERVICE = "/etcdserverpb.Cluster/";
+    private static final Service SERVICE = new Service("/etcdserverpb.Cluster/", "cluster/member/");
     private static final CallStatus BAD_URLS =
             new CallStatus(StatusCode.INVALID_ARGUMENT, "etcdserver: given member URLs are invalid");
     private static final CallStatus NOT_FOUND = new CallStatus(StatusCode.NOT_FOUND, "etcdserver: member not found");
@@ -51,31 +51,11 @@ final class ClusterService {
 
     List<Rpc<?, ?>> methods() {
         return List.of(
-                Rpc.unary(
-                        SERVICE + "MemberAdd",
-                        List.of("cluster/member/add"),
-                        MemberAddRequest.getDefaultInstance(),
-                        this::add),
-                Rpc.unary(
-                        SERVICE + "MemberRemove",
-                        List.of("cluster/member/remove"),
-                        MemberRemoveRequest.getDefaultInstance(),
-                        this::remove),
-                Rpc.unary(
-                        SERVICE + "MemberUpdate",
-                        List.of("cluster/member/update"),
-                        MemberUpdateRequest.getDefaultInstance(),
-                        this::update),
-                Rpc.unary(
-                        SERVICE + "MemberList",
-                        List.of("cluster/member/list"),
-                        MemberListRequest.getDefaultInstance(),
-                        this::list),
-                Rpc.unary(
-                        SERVICE + "MemberPromote",
-                        List.of("cluster/member/promote"),
-                        MemberPromoteRequest.getDefaultInstance(),
-                        this::promote));
+                SERVICE.unary("MemberAdd", "add", MemberAddRequest.getDefaultInstance(), this::add),
+                SERVICE.unary("MemberRemove", "remove", MemberRemoveRequest.getDefaultInstance(), this::remove),
+                SERVICE.unary("MemberUpdate", "update", MemberUpdateRequest.getDefaultInstance(), this::update),
+                SERVICE.unary("MemberList", "list", MemberListRequest.getDefaultInstance(), this::list),
+                SERVICE.unary("MemberPromote", "promote", MemberPromoteRequest.getDefaultInstance(), this::promote));
     }
 
     private void list(Call call, MemberListRequest request, Responder<MemberListResponse> responder) {

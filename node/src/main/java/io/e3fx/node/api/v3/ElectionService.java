@@ -24,7 +24,7 @@ import java.util.Set;
 
 /** etcd's Election service. The first key in a {@link LockQueue} is the leader and holds the proclaimed value. */
 final class ElectionService {
-    private static final String SERVICE = "/v3electionpb.Election/";
+    private static final Service SERVICE = new Service("/v3electionpb.Election/", "election/");
     private static final CallStatus NO_LEADER_GIVEN = LockSteps.error("\"leader\" field must be provided");
 
     private final LockWait.Waiting waiting;
@@ -36,30 +36,18 @@ final class ElectionService {
     List<Rpc<?, ?>> methods() {
         return List.of(
                 Rpc.longRunningUnary(
-                        SERVICE + "Campaign",
+                        SERVICE.prefix() + "Campaign",
                         List.of("election/campaign"),
                         CampaignRequest.getDefaultInstance(),
                         this::campaign),
-                Rpc.<ProclaimRequest, ProclaimResponse>unary(
-                        SERVICE + "Proclaim",
-                        List.of("election/proclaim"),
-                        ProclaimRequest.getDefaultInstance(),
-                        this::proclaim),
-                Rpc.<LeaderRequest, LeaderResponse>unary(
-                        SERVICE + "Leader",
-                        List.of("election/leader"),
-                        LeaderRequest.getDefaultInstance(),
-                        this::leader),
+                SERVICE.unary("Proclaim", "proclaim", ProclaimRequest.getDefaultInstance(), this::proclaim),
+                SERVICE.unary("Leader", "leader", LeaderRequest.getDefaultInstance(), this::leader),
                 Rpc.serverStreaming(
-                        SERVICE + "Observe",
+                        SERVICE.prefix() + "Observe",
                         List.of("election/observe"),
                         LeaderRequest.getDefaultInstance(),
                         (call, request) -> new ObserveStream(waiting, new LockQueue(request.getName()), call).begin()),
-                Rpc.<ResignRequest, ResignResponse>unary(
-                        SERVICE + "Resign",
-                        List.of("election/resign"),
-                        ResignRequest.getDefaultInstance(),
-                        this::resign));
+                SERVICE.unary("Resign", "resign", ResignRequest.getDefaultInstance(), this::resign));
     }
 
     private ResponseStream<CampaignResponse> campaign(Call call, CampaignRequest request) {

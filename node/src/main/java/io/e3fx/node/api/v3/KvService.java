@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 
 /** etcd's KV service: reads, writes, transactions and compaction. */
 final class KvService {
-    private static final String SERVICE = "/etcdserverpb.KV/";
+    private static final Service SERVICE = new Service("/etcdserverpb.KV/", "kv/");
     private static final CallStatus TOO_LARGE =
             new CallStatus(StatusCode.INVALID_ARGUMENT, "etcdserver: request is too large");
 
@@ -46,32 +46,30 @@ final class KvService {
 
     List<Rpc<?, ?>> methods() {
         return List.of(
-                unary(
+                SERVICE.unary(
                         "Range",
                         "range",
                         RangeRequest.getDefaultInstance(),
                         (call, request, responder) -> range(call, request, responder, KvMessages::range)),
                 Rpc.serverStreaming(
-                        SERVICE + "RangeStream", List.of(), RangeRequest.getDefaultInstance(), this::rangeStream),
-                unary(
+                        SERVICE.prefix() + "RangeStream",
+                        List.of(),
+                        RangeRequest.getDefaultInstance(),
+                        this::rangeStream),
+                SERVICE.unary(
                         "Put",
                         "put",
                         PutRequest.getDefaultInstance(),
                         (call, request, responder) ->
                                 propose(call, KvMessages.put(request), responder, KvMessages::put)),
-                unary(
+                SERVICE.unary(
                         "DeleteRange",
                         "deleterange",
                         DeleteRangeRequest.getDefaultInstance(),
                         (call, request, responder) ->
                                 propose(call, KvMessages.deleteRange(request), responder, KvMessages::deleteRange)),
-                unary("Txn", "txn", TxnRequest.getDefaultInstance(), this::txn),
-                unary("Compact", "compaction", CompactionRequest.getDefaultInstance(), this::compact));
-    }
-
-    private static <Q extends Message, R extends Message> Rpc<Q, R> unary(
-            String name, String gatewayName, Q emptyRequest, Rpc.Unary<Q, R> method) {
-        return Rpc.unary(SERVICE + name, List.of("kv/" + gatewayName), emptyRequest, method);
+                SERVICE.unary("Txn", "txn", TxnRequest.getDefaultInstance(), this::txn),
+                SERVICE.unary("Compact", "compaction", CompactionRequest.getDefaultInstance(), this::compact));
     }
 
     private <R extends V3Response, M> void propose(

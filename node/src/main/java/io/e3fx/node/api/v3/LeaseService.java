@@ -121,7 +121,7 @@ final class LeaseService {
 
     private Message response(LeaseTimeToLiveRequest message, Optional<Duration> remainingTtl, Applied applied) {
         LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder()
-                .setHeader(context.header(applied, applied.state().v3().revision()))
+                .setHeader(context.header(applied))
                 .setID(message.getID());
         V3Lease lease = applied.state().v3().leases().byId().get(message.getID());
         if (lease == null || remainingTtl.isEmpty()) {
@@ -145,9 +145,8 @@ final class LeaseService {
                 new RequiredPermission.EveryLease(),
                 responder,
                 applied -> {
-                    LeaseLeasesResponse.Builder response = LeaseLeasesResponse.newBuilder()
-                            .setHeader(
-                                    context.header(applied, applied.state().v3().revision()));
+                    LeaseLeasesResponse.Builder response =
+                            LeaseLeasesResponse.newBuilder().setHeader(context.header(applied));
                     List<LeaseStatus> leases = LazyList.map(
                             applied.state().v3().leases().byId().keySet(),
                             id -> LeaseStatus.newBuilder().setID(id).build());

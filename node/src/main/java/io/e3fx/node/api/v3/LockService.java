@@ -35,7 +35,7 @@ final class LockService {
                                                 .setKey(KvMessages.message(place.key()))
                                                 .build())
                                 .join(request.getLease(), com.google.protobuf.ByteString.EMPTY)),
-                Rpc.<UnlockRequest, UnlockResponse>unary(
+                Rpc.unary(
                         "/v3lockpb.Lock/Unlock",
                         List.of("lock/unlock"),
                         UnlockRequest.getDefaultInstance(),

@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
  * the Alarm call.
  */
 final class MaintenanceService {
-    static final String SERVICE = "/etcdserverpb.Maintenance/";
+    static final Service SERVICE = new Service("/etcdserverpb.Maintenance/", "maintenance/");
 
     /** The reported size of an empty store. Not zero, because clients divide by the size. */
     private static final long EMPTY_STORE_BYTES = 1024;
@@ -58,52 +58,28 @@ final class MaintenanceService {
     List<Rpc<?, ?>> methods() {
         return List.of(
                 new Alarms(context).method(),
-                Rpc.unary(
-                        SERVICE + "Status",
-                        List.of("maintenance/status"),
-                        StatusRequest.getDefaultInstance(),
-                        (Call call, StatusRequest _, Responder<StatusResponse> responder) -> status(call, responder)),
-                Rpc.unary(
-                        SERVICE + "Defragment",
-                        List.of("maintenance/defragment"),
-                        DefragmentRequest.getDefaultInstance(),
-                        (Call call, DefragmentRequest _, Responder<DefragmentResponse> responder) ->
-                                defragment(call, responder)),
-                Rpc.unary(
-                        SERVICE + "Hash",
-                        List.of("maintenance/hash"),
-                        HashRequest.getDefaultInstance(),
-                        (Call call, HashRequest _, Responder<HashResponse> responder) -> hash(call, responder)),
-                Rpc.unary(
-                        SERVICE + "HashKV",
-                        List.of("maintenance/hashkv"),
-                        HashKVRequest.getDefaultInstance(),
-                        this::hashKv),
+                SERVICE.unary("Status", "status", StatusRequest.getDefaultInstance(), this::status),
+                SERVICE.unary("Defragment", "defragment", DefragmentRequest.getDefaultInstance(), this::defragment),
+                SERVICE.unary("Hash", "hash", HashRequest.getDefaultInstance(), this::hash),
+                SERVICE.unary("HashKV", "hashkv", HashKVRequest.getDefaultInstance(), this::hashKv),
                 Rpc.serverStreaming(
-                        SERVICE + "Snapshot",
+                        SERVICE.prefix() + "Snapshot",
                         List.of("maintenance/snapshot"),
                         SnapshotRequest.getDefaultInstance(),
                         (call, _) -> snapshot(call)),
-                Rpc.unary(
-                        SERVICE + "MoveLeader",
-                        List.of("maintenance/transfer-leadership"),
-                        MoveLeaderRequest.getDefaultInstance(),
-                        this::moveLeader),
-                Rpc.unary(
-                        SERVICE + "Downgrade",
-                        List.of("maintenance/downgrade"),
-                        DowngradeRequest.getDefaultInstance(),
-                        this::downgrade));
+                SERVICE.unary(
+                        "MoveLeader", "transfer-leadership", MoveLeaderRequest.getDefaultInstance(), this::moveLeader),
+                SERVICE.unary("Downgrade", "downgrade", DowngradeRequest.getDefaultInstance(), this::downgrade));
     }
 
-    private void status(Call call, Responder<StatusResponse> responder) {
+    private void status(Call call, StatusRequest request, Responder<StatusResponse> responder) {
         context.read(
                 call, ServiceContext.Consistency.SERIALIZABLE, new RequiredPermission.AnyUser(), responder, applied -> {
                     ServedMember member = context.member();
                     Leadership leadership = member.consensus().leadership();
                     long storeBytes = EMPTY_STORE_BYTES + applied.state().v3().bytes();
                     StatusResponse.Builder message = StatusResponse.newBuilder()
-                            .setHeader(header(applied))
+                            .setHeader(context.header(applied))
                             .setVersion(ServedMember.ETCD_VERSION)
                             .setDbSize(storeBytes)
                             .setDbSizeInUse(storeBytes)
@@ -128,7 +104,7 @@ final class MaintenanceService {
      * Handles a Defragment request. Unlike etcd, this store frees the memory of compacted versions automatically, so
      * the request only waits until that has happened.
      */
-    private void defragment(Call call, Responder<DefragmentResponse> responder) {
+    private void defragment(Call call, DefragmentRequest request, Responder<DefragmentResponse> responder) {
         asClusterRoot(
                 call, responder, () -> context.afterSweep(responder).send(DefragmentResponse.getDefaultInstance()));
     }
@@ -147,7 +123,7 @@ final class MaintenanceService {
                 call, ServiceContext.Consistency.SERIALIZABLE, responder, _ -> responder.reject(rejection(request)));
     }
 
-    private void hash(Call call, Responder<HashResponse> responder) {
+    private void hash(Call call, HashRequest request, Responder<HashResponse> responder) {
         readAsRoot(
                 call,
                 responder,
@@ -156,7 +132,7 @@ final class MaintenanceService {
                         applied.state().v3().revision(),
                         responder,
                         hash -> HashResponse.newBuilder()
-                                .setHeader(header(applied))
+                                .setHeader(context.header(applied))
                                 .setHash(hash)
                                 .build()));
     }
@@ -176,7 +152,7 @@ final class MaintenanceService {
                     revision,
                     responder,
                     hash -> HashKVResponse.newBuilder()
-                            .setHeader(header(applied))
+                            .setHeader(context.header(applied))
                             .setHash(hash)
                             .setHashRevision(revision)
                             .setCompactRevision(applied.state().v3().keyspace().compactedRevision())
@@ -261,9 +237,5 @@ final class MaintenanceService {
                 VERSION.matcher(request.getVersion()).matches()
                         ? "etcdserver: invalid downgrade target version"
                         : "etcdserver: wrong downgrade target version format");
-    }
-
-    private io.e3fx.messages.ResponseHeader header(Applied applied) {
-        return context.header(applied, applied.state().v3().revision());
     }
 }

@@ -68,6 +68,11 @@ record ServiceContext(ServedMember member, Readiness storeReadiness, Callers cal
         SERIALIZABLE
     }
 
+    /** Builds a response header with the store's current revision. */
+    ResponseHeader header(Applied applied) {
+        return header(applied, applied.state().v3().revision());
+    }
+
     /** Builds a response header; {@code revision} is the store revision right after the request. */
     ResponseHeader header(Applied applied, long revision) {
         return ResponseHeader.newBuilder()

@@ -11,7 +11,6 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -38,7 +37,7 @@ public final class TlsProbe {
 
     public sealed interface Outcome {
         /** The server's certificate is trusted. */
-        record Trusted(String issuer, Instant notAfter) implements Outcome {}
+        record Trusted(String issuer) implements Outcome {}
 
         /** The handshake failed. */
         record Failed(ConnectionFinding finding) implements Outcome {}
@@ -48,9 +47,7 @@ public final class TlsProbe {
     public Outcome probe(Endpoint endpoint) {
 
         try {
-            X509Certificate certificate = handshake.verified(endpoint);
-            return new Outcome.Trusted(
-                    issuer(certificate), certificate.getNotAfter().toInstant());
+            return new Outcome.Trusted(issuer(handshake.verified(endpoint)));
         } catch (IOException failure) {
             return new Outcome.Failed(finding(endpoint, failure));
         }

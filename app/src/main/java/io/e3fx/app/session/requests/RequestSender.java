@@ -11,7 +11,6 @@ import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import io.e3fx.messages.MessageJson;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -52,7 +51,7 @@ public record RequestSender(RawRequests http, Optional<CommandCalls> calls, Kube
     public RawReply send(ApiRequest request) throws EtcdException, InterruptedException {
         if (calls.isPresent() && request instanceof ApiRequest.V3(GatewayCall call)) {
             Reply<? extends Message> reply = send(call.method(), call.message());
-            return new RawReply(reply.endpoint(), OK, Map.of(), MessageJson.text(reply.value()));
+            return new RawReply(reply.endpoint(), OK, MessageJson.text(reply.value()));
         }
         guard.check(request);
         return request instanceof ApiRequest.V2Write write && isJournaled(write)

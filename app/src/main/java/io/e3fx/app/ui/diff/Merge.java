@@ -24,7 +24,7 @@ public record Merge(List<Part> parts, boolean isByField) {
     sealed interface Part {
 
         /** Lines without a conflict: unchanged, changed on one side, or changed identically on both. */
-        record Settled(Origin origin, String text) implements Part {}
+        record Settled(String text) implements Part {}
 
         /**
          * Lines that the two sides changed differently.
@@ -37,14 +37,6 @@ public record Merge(List<Part> parts, boolean isByField) {
          */
         record Conflict(String base, String mine, String theirs, Optional<String> field, Optional<String> both)
                 implements Part {}
-    }
-
-    /** The side that a part comes from. */
-    enum Origin {
-        BASE,
-        MINE,
-        THEIRS,
-        BOTH
     }
 
     public Merge {
@@ -71,7 +63,7 @@ public record Merge(List<Part> parts, boolean isByField) {
 
     private static Part part(JsonMerge.Piece piece) {
         return switch (piece) {
-            case JsonMerge.Piece.Settled(String text) -> new Part.Settled(Origin.BOTH, text);
+            case JsonMerge.Piece.Settled(String text) -> new Part.Settled(text);
             case JsonMerge.Piece.Conflict field ->
                 new Part.Conflict(field.base(), field.mine(), field.theirs(), Optional.of(field.path()), field.both());
         };
@@ -112,10 +104,10 @@ public record Merge(List<Part> parts, boolean isByField) {
                 if (!ambiguous.isEmpty()) {
                     start = Math.min(start, ambiguous.getFirst().from());
                 }
-                settle(Origin.BASE, base.subList(done, start));
+                settle(base.subList(done, start));
                 done = takeRegion(start);
             }
-            settle(Origin.BASE, base.subList(done, base.size()));
+            settle(base.subList(done, base.size()));
             return new Merge(parts, false);
         }
 
@@ -149,11 +141,11 @@ public record Merge(List<Part> parts, boolean isByField) {
             List<String> myLines = side(mine, myHunks, myFirst, myNext, start, end);
             List<String> theirLines = side(theirs, theirHunks, theirFirst, theirNext, start, end);
             if (myLines.equals(theirLines)) {
-                settle(Origin.BOTH, myLines);
+                settle(myLines);
             } else if (theirFirst == theirNext) {
-                settle(Origin.MINE, myLines);
+                settle(myLines);
             } else if (myFirst == myNext) {
-                settle(Origin.THEIRS, theirLines);
+                settle(theirLines);
             } else {
                 parts.add(conflict(
                         ValueLines.join(base.subList(start, end)),
@@ -192,9 +184,9 @@ public record Merge(List<Part> parts, boolean isByField) {
             return lines.subList(start + before, end + after);
         }
 
-        private void settle(Origin origin, List<String> lines) {
+        private void settle(List<String> lines) {
             if (!lines.isEmpty()) {
-                parts.add(new Part.Settled(origin, ValueLines.join(lines)));
+                parts.add(new Part.Settled(ValueLines.join(lines)));
             }
         }
     }

@@ -1,7 +1,6 @@
 package io.e3fx.client.cluster;
 
 import io.e3fx.client.maintenance.Maintenance;
-import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -9,30 +8,10 @@ import java.util.Optional;
  * Immutable.
  *
  * @param id hexadecimal, without leading zeros
- * @param startTime when the member's process started; absent in the v3 API
  * @param leaderId absent if the member knows no leader
- * @param leaderSince when the member learned of that leader; absent in the v3 API
  * @param status the database status and alarms; absent in the v2 API, and for users who may not call Status
  */
-public record MemberStats(
-        String id,
-        String name,
-        Role role,
-        Optional<Instant> startTime,
-        Optional<String> leaderId,
-        Optional<Instant> leaderSince,
-        Optional<Maintenance.Status> status) {
-
-    /** Statistics without the status of the database. */
-    public MemberStats(
-            String id,
-            String name,
-            Role role,
-            Optional<Instant> startTime,
-            Optional<String> leaderId,
-            Optional<Instant> leaderSince) {
-        this(id, name, role, startTime, leaderId, leaderSince, Optional.empty());
-    }
+public record MemberStats(String id, Role role, Optional<String> leaderId, Optional<Maintenance.Status> status) {
 
     public enum Role {
         LEADER,

@@ -73,7 +73,7 @@ public record Response(Endpoint endpoint, int status, HttpHeaders headers, BodyS
 
     /** Reads the body as text, whatever the status. */
     public RawReply raw() throws IOException {
-        return new RawReply(endpoint, status, headers.map(), text());
+        return new RawReply(endpoint, status, text());
     }
 
     /** Parses the body as an etcd API error; absent if it is not JSON. */

@@ -5,7 +5,6 @@ import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.json.JsonObject;
 import io.e3fx.json.JsonStyle;
 import java.net.URI;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,12 +44,7 @@ final class ClusterCodec {
         JsonObject leader = json.object("leaderInfo");
         // A member without a leader reports an empty leader ID or "0".
         Optional<String> leaderId = leader.get("leader", String.class).filter(id -> !id.isEmpty() && !id.equals("0"));
-        return new MemberStats(json.text("id"), json.text("name"), role, startTime(json), leaderId, startTime(leader));
-    }
-
-    /** Reads the start time. Returns empty for Go's zero time (year 1), which means that the time is not set. */
-    private static Optional<Instant> startTime(JsonObject json) {
-        return json.get("startTime", String.class).map(Instant::parse).filter(time -> time.getEpochSecond() > 0);
+        return new MemberStats(json.text("id"), role, leaderId, Optional.empty());
     }
 
     static ServerVersion version(JsonObject json) {

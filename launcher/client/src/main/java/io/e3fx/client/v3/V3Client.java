@@ -305,11 +305,8 @@ public final class V3Client implements ClusterClient, KeyHistory {
                 : status.getLeader() == id ? MemberStats.Role.LEADER : MemberStats.Role.FOLLOWER;
         MemberStats stats = new MemberStats(
                 Long.toHexString(id),
-                "",
                 role,
-                Optional.empty(),
                 status.getLeader() == 0 ? Optional.empty() : Optional.of(Long.toHexString(status.getLeader())),
-                Optional.empty(),
                 Optional.of(V3Maintenance.status(status)));
         return new Reply<>(
                 stats,
@@ -353,7 +350,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     private static MemberStats minimalStats(String id, MemberStats.Role role) {
-        return new MemberStats(id, "", role, Optional.empty(), Optional.empty(), Optional.empty());
+        return new MemberStats(id, role, Optional.empty(), Optional.empty());
     }
 
     @Override

@@ -64,7 +64,6 @@ class RawRequestTest {
 
             assertThat(reply.status()).isEqualTo(404);
             assertThat(reply.body()).isEqualTo("{\"errorCode\":100}");
-            assertThat(reply.headers()).containsEntry("x-etcd-index", List.of("27"));
             assertThat(member.requests().getFirst().line()).isEqualTo("GET /v2/keys/k?quorum=true HTTP/1.1");
         }
     }

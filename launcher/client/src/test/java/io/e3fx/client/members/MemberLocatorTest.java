@@ -205,8 +205,7 @@ class MemberLocatorTest {
     }
 
     static Response response(String id, String leaderId, Endpoint address) {
-        MemberStats stats = new MemberStats(
-                id, id, MemberStats.Role.FOLLOWER, Optional.empty(), Optional.of(leaderId), Optional.empty());
+        MemberStats stats = new MemberStats(id, MemberStats.Role.FOLLOWER, Optional.of(leaderId), Optional.empty());
         OptionalLong none = OptionalLong.empty();
         return new Response(new Reply<>(stats, none, none, none, Optional.empty(), address), Duration.ZERO);
     }

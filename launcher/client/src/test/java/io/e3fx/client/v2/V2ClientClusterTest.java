@@ -10,7 +10,6 @@ import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberStats;
 import java.net.URI;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -64,21 +63,9 @@ class V2ClientClusterTest {
                 FakeMember second = FakeMember.json(200, lost);
                 V2Client client = client(first.endpoint())) {
             assertThat(client.stats().value())
-                    .isEqualTo(new MemberStats(
-                            "d2",
-                            "etcd2",
-                            MemberStats.Role.FOLLOWER,
-                            Optional.of(Instant.parse("2026-01-02T03:04:05.5Z")),
-                            Optional.of("bd"),
-                            Optional.of(Instant.parse("2026-01-02T03:04:06Z"))));
+                    .isEqualTo(new MemberStats("d2", MemberStats.Role.FOLLOWER, Optional.of("bd"), Optional.empty()));
             assertThat(client.via(second.endpoint()).stats().value())
-                    .isEqualTo(new MemberStats(
-                            "d2",
-                            "etcd2",
-                            MemberStats.Role.CANDIDATE,
-                            Optional.of(Instant.parse("2026-01-02T03:04:05Z")),
-                            Optional.empty(),
-                            Optional.empty()));
+                    .isEqualTo(new MemberStats("d2", MemberStats.Role.CANDIDATE, Optional.empty(), Optional.empty()));
         }
     }
 

@@ -43,7 +43,6 @@ import io.e3fx.testkit.VirtualScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AutoClose;
@@ -135,7 +134,7 @@ class JournaledKeysTest {
     private void send(RawRequest request, int status, String body) throws Exception {
         keys.run(
                 (ApiRequest.V2Write) ApiRequest.of(request),
-                () -> new RawReply(Endpoint.parse("http://127.0.0.1:1"), status, Map.of(), body));
+                () -> new RawReply(Endpoint.parse("http://127.0.0.1:1"), status, body));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.members.ObservedCluster;
@@ -356,7 +357,9 @@ class LocalFaultsTest extends KitWindow {
                 ConnectionSettings.of(List.of(cluster.member("m2").endpoint())).withEnvironment(kit.environment()),
                 updates::add,
                 poll -> seen.add(poll.cluster()),
-                _ -> {})) {
+                _ -> {},
+                _ -> {},
+                new PasswordGuard.Sightings())) {
             session.start();
             driver.expect("live", () -> updates.stream().anyMatch(WatchUpdate.Live.class::isInstance));
             driver.expect("all members are polled", () -> seen.stream().anyMatch(view -> view.upCount() == 3));
@@ -381,7 +384,9 @@ class LocalFaultsTest extends KitWindow {
                 ConnectionSettings.of(List.of(named)).withEnvironment(kit.environment()),
                 updates::add,
                 _ -> {},
-                _ -> {});
+                _ -> {},
+                _ -> {},
+                new PasswordGuard.Sightings());
         session.start();
         driver.expect("live", () -> updates.stream().anyMatch(WatchUpdate.Live.class::isInstance));
         return session;

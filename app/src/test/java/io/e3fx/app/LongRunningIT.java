@@ -12,6 +12,7 @@ import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.Reconnector;
 import io.e3fx.client.Retries;
 import io.e3fx.client.transport.Endpoint;
@@ -89,7 +90,13 @@ class LongRunningIT {
         }
         var settings = new ConnectionSettings(endpoints, Optional.of(ROOT), Optional.empty(), AddressMap.NONE);
         try (V3Client client = new V3Client(endpoints, ClientOptions.defaults().withCredentials(ROOT));
-                Session tab = new Session(settings.with(ApiVersion.V3), this::update, _ -> {}, _ -> {})) {
+                Session tab = new Session(
+                        settings.with(ApiVersion.V3),
+                        this::update,
+                        _ -> {},
+                        _ -> {},
+                        _ -> {},
+                        new PasswordGuard.Sightings())) {
             for (Endpoint member : endpoints) {
                 retry(client.via(member)::confirm);
             }

@@ -9,6 +9,7 @@ import io.e3fx.app.session.members.ClusterMembership.Outcome;
 import io.e3fx.app.session.members.MembershipPlan;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientOptions;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.cluster.MemberChange;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
@@ -135,7 +136,9 @@ class RealEtcdMembershipIT {
                 ConnectionSettings.of(List.of(endpoint(0))).with(ApiVersion.V3),
                 _ -> {},
                 poll -> polls.add(poll.cluster()),
-                _ -> {});
+                _ -> {},
+                _ -> {},
+                new PasswordGuard.Sightings());
         for (int i = 0; i < voters; i++) {
             launch(
                     i,

@@ -8,6 +8,7 @@ import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
@@ -48,7 +49,9 @@ class RealEtcdProbesIT {
                                 .with(ApiVersion.V3),
                         _ -> {},
                         poll -> polls.add(poll.cluster()),
-                        _ -> {})) {
+                        _ -> {},
+                        _ -> {},
+                        new PasswordGuard.Sightings())) {
             session.start();
             Optional<MemberFacts> facts = Optional.empty();
             while (facts.isEmpty()) {

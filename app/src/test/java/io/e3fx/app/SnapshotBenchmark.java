@@ -9,6 +9,7 @@ import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.launcher.recovery.Backup;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.snapshot.Change;
 import io.e3fx.snapshot.SnapshotInfo;
@@ -152,8 +153,8 @@ class SnapshotBenchmark {
 
         public static void main(String[] arguments) throws IOException, EtcdException, InterruptedException {
             long startedAt = System.nanoTime();
-            try (SnapshotSession session =
-                    SnapshotSession.open(Path.of(arguments[0]), TreePath.SLASH, Scheduler.SYSTEM, _ -> {})) {
+            try (SnapshotSession session = SnapshotSession.open(
+                    Path.of(arguments[0]), Backup.NEWEST, TreePath.SLASH, Scheduler.SYSTEM, _ -> {})) {
                 double opened = secondsSince(startedAt);
                 for (TreePath path : List.of(
                         TreePath.ROOT,

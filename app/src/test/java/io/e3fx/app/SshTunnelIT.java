@@ -26,6 +26,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.connect.ClusterClients;
@@ -271,7 +272,8 @@ class SshTunnelIT {
     void sessionReconnectsThroughTunnelAndStopsSshOnClose() throws Exception {
         ConnectionSettings access = access("plain", secure.url()).with(ApiVersion.V3);
         BlockingQueue<ObservedCluster> polls = new LinkedBlockingQueue<>();
-        try (Session session = new Session(access, _ -> {}, poll -> polls.add(poll.cluster()), _ -> {})) {
+        try (Session session = new Session(
+                access, _ -> {}, poll -> polls.add(poll.cluster()), _ -> {}, _ -> {}, new PasswordGuard.Sightings())) {
             assertThat(access.via().orElseThrow().open()).isEmpty();
             session.start();
             Optional<MemberFacts> facts = Optional.empty();

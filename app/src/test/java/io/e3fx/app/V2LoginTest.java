@@ -8,6 +8,7 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.transport.Endpoint;
@@ -43,7 +44,9 @@ class V2LoginTest {
                                 .withCredentials(root, Accounts.UNKNOWN),
                         updates::add,
                         poll -> views.add(poll.cluster()),
-                        requests::add)) {
+                        requests::add,
+                        _ -> {},
+                        new PasswordGuard.Sightings())) {
             admin.auth().putUser("root", "r");
             admin.auth().putUser("other", "o");
             admin.auth().grantRoles("other", List.of("root"));

@@ -19,6 +19,7 @@ import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.Reconnector;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
@@ -337,7 +338,13 @@ class V3ConnectionIT {
     }
 
     private Session open(ConnectionSettings access) {
-        return closeLater(new Session(access, updates::add, poll -> views.add(poll.cluster()), _ -> {}));
+        return closeLater(new Session(
+                access,
+                updates::add,
+                poll -> views.add(poll.cluster()),
+                _ -> {},
+                _ -> {},
+                new PasswordGuard.Sightings()));
     }
 
     private static void assertPassesTheCheck(ConnectionSettings access) throws InterruptedException {

@@ -20,6 +20,7 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Accounts;
@@ -332,7 +333,13 @@ class V3ConnectionTest {
     }
 
     private Session open(ConnectionSettings access) {
-        opened = new Session(access, updates::add, poll -> views.add(poll.cluster()), requests::add);
+        opened = new Session(
+                access,
+                updates::add,
+                poll -> views.add(poll.cluster()),
+                requests::add,
+                _ -> {},
+                new PasswordGuard.Sightings());
         return opened;
     }
 }

@@ -15,6 +15,7 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.transport.Endpoint;
@@ -72,7 +73,13 @@ class WriteProbeIT {
 
             long before = status(root).value().getRaftIndex();
             // Do not start the session, because its health check commits an entry even on a read-only connection.
-            try (Session readOnly = new Session(anonymous.with(WriteCaution.READ_ONLY), _ -> {}, _ -> {}, _ -> {})) {
+            try (Session readOnly = new Session(
+                    anonymous.with(WriteCaution.READ_ONLY),
+                    _ -> {},
+                    _ -> {},
+                    _ -> {},
+                    _ -> {},
+                    new PasswordGuard.Sightings())) {
                 assertThat(readOnly.keys().get(Key.of("/none"))).isEmpty();
                 assertThat(sendUntilReached(readOnly).orElseThrow().reason()).isEqualTo(Reason.READ_ONLY);
             }
@@ -129,7 +136,8 @@ class WriteProbeIT {
     private static List<EtcdException> probe(ConnectionSettings access) throws Exception {
         List<LoggedRequest> logged = new CopyOnWriteArrayList<>();
         List<EtcdException> failures = new ArrayList<>();
-        try (Session session = new Session(access, _ -> {}, _ -> {}, logged::add)) {
+        try (Session session =
+                new Session(access, _ -> {}, _ -> {}, logged::add, _ -> {}, new PasswordGuard.Sightings())) {
             session.start();
             WaitForAsyncUtils.waitFor(
                     60, TimeUnit.SECONDS, () -> session.clusterId().isPresent());

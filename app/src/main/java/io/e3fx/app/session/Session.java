@@ -109,17 +109,10 @@ public final class Session implements KeyspaceSession, RawRequests {
      * @param feed receives watch updates
      * @param members receives the state of the members
      * @param requests receives each request
+     * @param observedStates receives the state of each endpoint after every member poll
+     * @param seen what has responded at each address so far
      */
     public Session(
-            ConnectionSettings access,
-            Consumer<? super WatchUpdate> feed,
-            Consumer<? super MemberPoll> members,
-            Consumer<? super LoggedRequest> requests) {
-        this(access, feed, members, requests, _ -> {}, new PasswordGuard.Sightings());
-    }
-
-    /** Creates a session that also reports the state of each endpoint after every member poll. */
-    Session(
             ConnectionSettings access,
             Consumer<? super WatchUpdate> feed,
             Consumer<? super MemberPoll> members,
@@ -132,11 +125,10 @@ public final class Session implements KeyspaceSession, RawRequests {
         this.writeRule = new ConnectionWriteRule(access.initialWriteState());
         ClientOptions options = access.options(cluster).withWriteRule(writeRule);
         RequestLog actions = new RequestLog(LoggedRequest.Origin.ACTION, clock, requests);
+        RequestLog pollLog = new RequestLog(LoggedRequest.Origin.POLL, clock, requests);
+        ClientLimits pollLimits = ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_RESPONSE);
         this.client = Clients.open(access, options.withListener(actions));
-        this.pollClient = Clients.open(
-                access,
-                options.withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_RESPONSE))
-                        .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
+        this.pollClient = Clients.open(access, options.withLimits(pollLimits).withListener(pollLog));
         leases = client instanceof V3Client v3 && pollClient instanceof V3Client polls
                 ? Optional.of(new ClusterLeases(v3.leases(), polls.leases(), access.scheduler()))
                 : Optional.empty();
@@ -144,8 +136,8 @@ public final class Session implements KeyspaceSession, RawRequests {
                 access,
                 optionsForAnyCluster()
                         .withWriteRule(writeRule)
-                        .withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_RESPONSE))
-                        .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
+                        .withLimits(pollLimits)
+                        .withListener(pollLog));
         // Until the user has chosen one, the survey must log in to find out whether the addresses lead to several
         // clusters.
         boolean maySplit = access.expectedId().isEmpty() && access.endpoints().size() > 1;
@@ -156,7 +148,7 @@ public final class Session implements KeyspaceSession, RawRequests {
                         .withPasswordGuard(maySplit ? guard.onceAnAddressChanges() : guard)
                         .withWriteRule(writeRule)
                         .withLimits(AddressSurveyor.LIMITS)
-                        .withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)));
+                        .withListener(pollLog));
         this.http = client instanceof V2Client same
                 ? same
                 : Clients.v2(
@@ -164,16 +156,13 @@ public final class Session implements KeyspaceSession, RawRequests {
                         optionsForAnyCluster().withWriteRule(writeRule).withListener(actions));
         this.writeProbe = new EtcdWriteProbe(
                 access.endpoints(),
-                optionsForAnyCluster()
-                        .withWriteRule(writeRule)
-                        .withLimits(ClientLimits.defaults().withTimeouts(POLL_CONNECT, POLL_RESPONSE)),
+                optionsForAnyCluster().withWriteRule(writeRule).withLimits(pollLimits),
                 cluster);
         this.executor = clock.executor("session");
         this.watch = new WatchLoop(client, access.start(), cluster, feed, clock);
         this.keys = client instanceof V3Client v3 ? keysOf(v3) : client.keys();
         this.facts = new FactsReader(
-                options.withListener(new RequestLog(LoggedRequest.Origin.POLL, clock, requests)),
-                access.metricsUrl().map(Endpoint::new));
+                options.withListener(pollLog), access.metricsUrl().map(Endpoint::new));
         this.probes = new MemberProbes(facts, executor, clock);
         this.health = new HealthProbe(probeClient, facts, clock, HealthProbe.INTERVAL);
         if (access.localId().isPresent()) {

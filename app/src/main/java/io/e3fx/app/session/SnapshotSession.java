@@ -95,12 +95,6 @@ public final class SnapshotSession implements KeyspaceSession {
         return guard.state() == KubernetesGuard.State.GUARDING;
     }
 
-    /** Opens the newest state of a backup. */
-    public static SnapshotSession open(Path path, char separator, Scheduler scheduler, DoubleConsumer progress)
-            throws IOException, InterruptedException {
-        return open(path, Backup.NEWEST, separator, scheduler, progress);
-    }
-
     /**
      * Recovers a data directory, and verifies and indexes a file, using at most half of the free heap. This method blocks;
      * interrupt the thread to cancel it.

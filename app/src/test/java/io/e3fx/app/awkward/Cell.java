@@ -8,6 +8,7 @@ import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.node.v3.V3Store;
@@ -88,7 +89,9 @@ final class Cell implements AutoCloseable {
                 access.with(ApiVersion.V3).withEnvironment(kit.environment()),
                 _ -> {},
                 poll -> view.set(poll.cluster()),
-                _ -> {});
+                _ -> {},
+                _ -> {},
+                new PasswordGuard.Sightings());
         // Refuse the metrics requests that the session sends at startup. No feature under test uses the metrics, and
         // rendering them for every test case is slow.
         cluster()

@@ -8,6 +8,7 @@ import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.members.ObservedMember.ObservedState;
@@ -150,7 +151,9 @@ class LoadBalancerTest {
                 access.with(ApiVersion.V3).withEnvironment(kit.environment()),
                 _ -> {},
                 poll -> view.set(poll.cluster()),
-                _ -> {});
+                _ -> {},
+                _ -> {},
+                new PasswordGuard.Sightings());
         session.start();
         kit.clock().advance(Duration.ofSeconds(2));
     }

@@ -12,6 +12,7 @@ import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.files.SaveTarget;
+import io.e3fx.launcher.recovery.Backup;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
@@ -71,7 +72,8 @@ final class MaintenanceFeatures {
             assertThat(saved.revision()).isEqualTo(cluster.revision());
             assertThat(saved.isCurrent()).isEqualTo(cell.fixture().keepsQuorum());
             assertThat(cell.recipients("Snapshot")).containsExactly(cluster.member(saved.member()));
-            try (SnapshotSession backup = SnapshotSession.open(file, TreePath.SLASH, cell.clock(), _ -> {})) {
+            try (SnapshotSession backup =
+                    SnapshotSession.open(file, Backup.NEWEST, TreePath.SLASH, cell.clock(), _ -> {})) {
                 Map<String, FlatKeys.Entry> keys = new HashMap<>();
                 for (KeyNode listed : ReadFeatures.expand(backup.keys(), TreePath.ROOT)) {
                     KeyNode node = backup.keys().findInTree(listed.path()).orElseThrow();

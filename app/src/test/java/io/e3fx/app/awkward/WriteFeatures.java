@@ -47,6 +47,7 @@ import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import io.e3fx.keyspace.tree.TtlRun;
 import io.e3fx.keyspace.undo.JournalDriver;
 import io.e3fx.keyspace.undo.JournaledKeys;
+import io.e3fx.launcher.recovery.Backup;
 import io.e3fx.launcher.transfer.FileImport;
 import io.e3fx.testkit.TestCluster;
 import java.io.IOException;
@@ -275,7 +276,8 @@ final class WriteFeatures {
         cluster.deletePrefix("/app/dir/");
         List.of("/app/edited", "/app/later", "/app/private/key").forEach(name -> cluster.put(name, "later"));
         Set<String> current = cell.readable("/app").keySet();
-        try (SnapshotSession backup = SnapshotSession.open(file, TreePath.SLASH, cell.clock(), _ -> {})) {
+        try (SnapshotSession backup =
+                SnapshotSession.open(file, Backup.NEWEST, TreePath.SLASH, cell.clock(), _ -> {})) {
             check(
                     () -> applyAll(
                             planner()

@@ -10,6 +10,7 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.requests.RequestSender;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.keyspace.request.ApiRequest;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
@@ -43,7 +44,9 @@ class RunPlannerTest {
                     .with(ApiVersion.V3),
             _ -> {},
             _ -> {},
-            _ -> {});
+            _ -> {},
+            _ -> {},
+            new PasswordGuard.Sightings());
 
     private final JournalLimits limits = JournalLimits.defaults();
     private final RequestSender sender = new RequestSender(

@@ -16,6 +16,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.Key;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.http.RawRequest;
@@ -184,7 +185,8 @@ class V3LinesIT {
         List<LoggedRequest> sent = new CopyOnWriteArrayList<>();
         ConnectionSettings access =
                 ConnectionSettings.of(List.of(text.endpoint())).with(ApiVersion.V3);
-        try (Session session = new Session(access, _ -> {}, _ -> {}, sent::add)) {
+        try (Session session =
+                new Session(access, _ -> {}, _ -> {}, sent::add, _ -> {}, new PasswordGuard.Sightings())) {
             assertThat(session.keys().write(Write.put(Key.of("/a"), Bytes.of("1"), Ttl.NONE)))
                     .isInstanceOf(WriteOutcome.Applied.class);
             Writes.applied(client, Write.put(Key.of("/a"), Bytes.of("2"), Ttl.NONE));

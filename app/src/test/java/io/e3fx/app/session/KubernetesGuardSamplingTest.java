@@ -8,6 +8,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.Key;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.Mutation;
@@ -61,7 +62,9 @@ class KubernetesGuardSamplingTest {
                         .with(ApiVersion.V3),
                 _ -> {},
                 _ -> {},
-                _ -> requestCount.incrementAndGet());
+                _ -> requestCount.incrementAndGet(),
+                _ -> {},
+                new PasswordGuard.Sightings());
         guard = new KubernetesGuard(session.sampler(), () -> {});
         keys = guard.guard(session.keys());
     }

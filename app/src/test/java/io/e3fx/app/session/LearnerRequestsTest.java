@@ -7,6 +7,7 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.WriteProbe;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.cluster.MemberChange;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
@@ -54,7 +55,7 @@ class LearnerRequestsTest {
         var access = new ConnectionSettings(entered, credentials, Optional.empty(), AddressMap.NONE)
                 .with(api)
                 .withEnvironment(kit.options().environment());
-        try (Session session = new Session(access, _ -> {}, _ -> {}, _ -> {})) {
+        try (Session session = new Session(access, _ -> {}, _ -> {}, _ -> {}, _ -> {}, new PasswordGuard.Sightings())) {
             session.start();
             WriteProbe probe = session.writeProbe().orElseThrow();
             runForAMinute(probe);

@@ -10,6 +10,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Key;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.members.MemberRoute;
@@ -49,7 +50,13 @@ class MemberAddressesIT {
             mapping.connect(member.port());
             Endpoint entered = Endpoint.parse(mapping.url());
             ConnectionSettings access = ConnectionSettings.of(List.of(entered)).with(ApiVersion.V3);
-            try (Session session = new Session(access, _ -> {}, poll -> views.add(poll.cluster()), _ -> {})) {
+            try (Session session = new Session(
+                    access,
+                    _ -> {},
+                    poll -> views.add(poll.cluster()),
+                    _ -> {},
+                    _ -> {},
+                    new PasswordGuard.Sightings())) {
                 session.start();
 
                 ObservedMember leader = await(ObservedState.LEADER);

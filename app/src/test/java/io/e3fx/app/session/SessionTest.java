@@ -58,7 +58,9 @@ class SessionTest {
             ConnectionSettings.of(cluster.endpoints()).withEnvironment(kit.environment()),
             updates::add,
             _ -> {},
-            _ -> {});
+            _ -> {},
+            _ -> {},
+            new PasswordGuard.Sightings());
 
     @Test
     void reloadsOnConnectAndThenReportsEachChange() throws Exception {
@@ -131,7 +133,7 @@ class SessionTest {
         ok(json("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"pw\"}"), session);
         ok(RawRequest.of("PUT", "/v2/auth/enable"), session);
         ConnectionSettings root = as("root", "pw");
-        try (Session admin = new Session(root, _ -> {}, _ -> {}, _ -> {})) {
+        try (Session admin = new Session(root, _ -> {}, _ -> {}, _ -> {}, _ -> {}, new PasswordGuard.Sightings())) {
             String guest = "{\"role\":\"guest\",\"revoke\":{\"kv\":{\"read\":[\"/*\"],\"write\":[\"/*\"]}}}";
             ok(json("PUT", "/v2/auth/roles/guest", guest), admin);
         }
@@ -151,7 +153,8 @@ class SessionTest {
         String user = "{\"user\":\"ada\",\"password\":\"s3cret\",\"roles\":[\"app\"]}";
         ok(json("PUT", "/v2/auth/users/ada", user), session);
         ok(RawRequest.of("PUT", "/v2/auth/enable"), session);
-        try (Session admin = new Session(as("root", "pw"), _ -> {}, _ -> {}, _ -> {})) {
+        try (Session admin =
+                new Session(as("root", "pw"), _ -> {}, _ -> {}, _ -> {}, _ -> {}, new PasswordGuard.Sightings())) {
             String guest = "{\"role\":\"guest\",\"revoke\":{\"kv\":{\"read\":[\"/*\"],\"write\":[\"/*\"]}}}";
             ok(json("PUT", "/v2/auth/roles/guest", guest), admin);
         }
@@ -161,7 +164,13 @@ class SessionTest {
         assertThat(check(all.startingAt(TreePath.of("/app/none"))).failure())
                 .contains(new ConnectionFinding.StartDirectoryMissing("/app/none"));
         BlockingQueue<WatchUpdate> received = new LinkedBlockingQueue<>();
-        try (Session here = new Session(all.startingAt(TreePath.of("/app")), received::add, _ -> {}, _ -> {})) {
+        try (Session here = new Session(
+                all.startingAt(TreePath.of("/app")),
+                received::add,
+                _ -> {},
+                _ -> {},
+                _ -> {},
+                new PasswordGuard.Sightings())) {
             assertThat(here.keys().findInTree(TreePath.of("/app"))).isPresent();
             here.start();
             here.keys().create(Key.of("/app/b"), Bytes.of("2"), Ttl.NONE);
@@ -181,11 +190,17 @@ class SessionTest {
         BlockingQueue<LoggedRequest> sent = new LinkedBlockingQueue<>();
         session.start();
         awaitLive();
-        try (Session logged = new Session(as("ada", "s3cret"), _ -> {}, _ -> {}, request -> {
-            if (request.origin() == LoggedRequest.Origin.ACTION) {
-                sent.add(request);
-            }
-        })) {
+        try (Session logged = new Session(
+                as("ada", "s3cret"),
+                _ -> {},
+                _ -> {},
+                request -> {
+                    if (request.origin() == LoggedRequest.Origin.ACTION) {
+                        sent.add(request);
+                    }
+                },
+                _ -> {},
+                new PasswordGuard.Sightings())) {
             logged.keys().create(Key.of("/logged"), Bytes.of("it's \"this\""), Ttl.NONE);
             LoggedRequest request = Queues.take(kit, sent);
             assertThat(request.result()).isEqualTo(new Exchange.HttpStatus(201));

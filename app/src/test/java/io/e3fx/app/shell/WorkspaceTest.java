@@ -40,6 +40,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.keyspace.run.JournalFolder;
 import io.e3fx.testkit.TestKit;
@@ -104,7 +105,12 @@ class WorkspaceTest {
                 new ChangeLogs(folder, Runnable::run),
                 new ValueChoices());
         KeyspaceSession.Opener opener = (feed, members, requests) -> new Session(
-                ConnectionSettings.of(UNREACHABLE).withEnvironment(kit.environment()), feed, members, requests);
+                ConnectionSettings.of(UNREACHABLE).withEnvironment(kit.environment()),
+                feed,
+                members,
+                requests,
+                _ -> {},
+                new PasswordGuard.Sightings());
         ClusterViewModel cluster = new ClusterViewModel(
                 opener, MemberActions.none(), new TimelineViewModel(false, context.clock()), context);
         KeyCounts both = new KeyCounts(Map.of(ApiVersion.V2, Optional.empty(), ApiVersion.V3, Optional.empty()));

@@ -152,7 +152,8 @@ final class ModelRun {
         cluster.put(root + "/c/1", "leased", leases.getFirst());
         Path file = folder.resolve("backup.db");
         cluster.saveBackup(file);
-        try (SnapshotSession snapshot = SnapshotSession.open(file, '/', CLOCK, _ -> {})) {
+        try (SnapshotSession snapshot =
+                SnapshotSession.open(file, io.e3fx.launcher.recovery.Backup.NEWEST, '/', CLOCK, _ -> {})) {
             Backup backup = new Backup(snapshot, cluster.snapshot(root, 0).keys());
             runAwkwardCases(backup);
             runRandomOperations(backup);

@@ -11,6 +11,7 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
@@ -119,7 +120,9 @@ abstract class MutationModelIT {
                     ConnectionSettings.of(destination.endpoints()).withEnvironment(kit.environment()),
                     _ -> {},
                     _ -> {},
-                    _ -> {})) {
+                    _ -> {},
+                    _ -> {},
+                    new PasswordGuard.Sightings())) {
                 KeyAccess v2 = target.keys();
                 OperationLimits limits = OperationLimits.defaults();
                 Plan plan = new TreePlanner(v2, limits, InstantSource.system())
@@ -160,6 +163,6 @@ abstract class MutationModelIT {
                         Optional.empty(),
                         AddressMap.NONE)
                 .with(ApiVersion.V3);
-        return new Session(access, _ -> {}, _ -> {}, _ -> {});
+        return new Session(access, _ -> {}, _ -> {}, _ -> {}, _ -> {}, new PasswordGuard.Sightings());
     }
 }

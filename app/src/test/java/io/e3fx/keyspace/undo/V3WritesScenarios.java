@@ -13,6 +13,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.ReadBounds;
@@ -534,7 +535,13 @@ abstract class V3WritesScenarios {
     }
 
     Session session(ConnectionSettings access) {
-        return new Session(access.with(ApiVersion.V3), _ -> {}, _ -> {}, _ -> requestCount.incrementAndGet());
+        return new Session(
+                access.with(ApiVersion.V3),
+                _ -> {},
+                _ -> {},
+                _ -> requestCount.incrementAndGet(),
+                _ -> {},
+                new PasswordGuard.Sightings());
     }
 
     void put(String key, String value) {

@@ -16,6 +16,7 @@ import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.auth.Accounts;
@@ -106,7 +107,7 @@ class ClusterAccountsIT {
     }
 
     private ClusterAccounts accounts(ConnectionSettings access) {
-        Session session = new Session(access, _ -> {}, _ -> {}, sent::add);
+        Session session = new Session(access, _ -> {}, _ -> {}, sent::add, _ -> {}, new PasswordGuard.Sightings());
         sessions.add(session);
         return session.accounts().orElseThrow();
     }

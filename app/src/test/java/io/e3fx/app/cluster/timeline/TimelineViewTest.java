@@ -19,6 +19,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.WriteGate;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.members.ObservedMember.ObservedState;
@@ -202,7 +203,7 @@ class TimelineViewTest {
     }
 
     private void follow(ConnectionSettings access) {
-        Session real = new Session(access, _ -> {}, _ -> {}, _ -> {});
+        Session real = new Session(access, _ -> {}, _ -> {}, _ -> {}, _ -> {}, new PasswordGuard.Sightings());
         sessions.add(real::close);
         Object session = Proxy.newProxyInstance(
                 getClass().getClassLoader(),

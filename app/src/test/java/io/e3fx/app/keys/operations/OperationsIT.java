@@ -15,6 +15,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
@@ -434,7 +435,13 @@ abstract class OperationsIT {
     }
 
     private Session session(List<Endpoint> endpoints, ApiVersion api) {
-        return new Session(ConnectionSettings.of(endpoints).with(api), _ -> {}, _ -> {}, _ -> {});
+        return new Session(
+                ConnectionSettings.of(endpoints).with(api),
+                _ -> {},
+                _ -> {},
+                _ -> {},
+                _ -> {},
+                new PasswordGuard.Sightings());
     }
 
     private Plan plan(Kind kind) {

@@ -123,10 +123,6 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
         }
     }
 
-    public ClusterRecord(List<Entry> members, OptionalInt basePort) {
-        this(members, basePort, ClusterSettings.NONE);
-    }
-
     /** Returns the record of a new cluster with the given initial members. */
     public static ClusterRecord bootstrap(Map<String, MemberPorts> ports) {
         return bootstrap(ports, OptionalInt.empty());
@@ -135,7 +131,7 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
     static ClusterRecord bootstrap(Map<String, MemberPorts> ports, OptionalInt basePort) {
         List<Entry> members = new ArrayList<>();
         ports.forEach((name, assigned) -> members.add(new Entry(name, assigned, Origin.INITIAL)));
-        return new ClusterRecord(members, basePort);
+        return new ClusterRecord(members, basePort, ClusterSettings.NONE);
     }
 
     /** The ports by name, in the members' order. */

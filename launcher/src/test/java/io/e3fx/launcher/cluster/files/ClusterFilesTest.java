@@ -42,7 +42,8 @@ class ClusterFilesTest {
             List.of(
                     new ClusterRecord.Entry("etcd2", new MemberPorts(2379, 2380), Origin.INITIAL),
                     new ClusterRecord.Entry("etcd1", new MemberPorts(22379, 22390), Origin.JOINED)),
-            OptionalInt.empty());
+            OptionalInt.empty(),
+            ClusterSettings.NONE);
 
     @BeforeEach
     void openFolder() {
@@ -164,7 +165,8 @@ class ClusterFilesTest {
         ClusterFiles shifted = new ClusterFiles(Files.createDirectory(folder.resolve("demo")));
         shifted.save(new ClusterRecord(
                 List.of(new ClusterRecord.Entry("etcd1", ports, 2379, Origin.INITIAL, Optional.empty())),
-                OptionalInt.empty()));
+                OptionalInt.empty(),
+                ClusterSettings.NONE));
 
         new KnownCluster(shifted.folder()).configure(Optional.empty(), List.of(), 2389, ClusterSpec.ANY);
 
@@ -174,7 +176,7 @@ class ClusterFilesTest {
 
     @Test
     void persistsRequestedBasePort() throws Exception {
-        ClusterRecord requested = new ClusterRecord(TWO.members(), OptionalInt.of(2379));
+        ClusterRecord requested = new ClusterRecord(TWO.members(), OptionalInt.of(2379), ClusterSettings.NONE);
         files.save(requested);
 
         assertThat(files.record()).contains(requested);
@@ -185,7 +187,7 @@ class ClusterFilesTest {
     void persistsSettingsAndPreferredClientPort() throws Exception {
         ClusterRecord.Entry displaced =
                 new ClusterRecord.Entry("etcd1", new MemberPorts(4011, 4002), 4001, Origin.INITIAL, Optional.empty());
-        ClusterRecord cluster = new ClusterRecord(List.of(displaced), OptionalInt.empty())
+        ClusterRecord cluster = new ClusterRecord(List.of(displaced), OptionalInt.empty(), ClusterSettings.NONE)
                 .with(new ClusterSettings(
                         Optional.of("t"),
                         Optional.of("kv.test"),

@@ -191,7 +191,7 @@ public final class EtcdctlCommand {
         return words;
     }
 
-    private static void addIf(List<String> words, boolean isWanted, String word) {
+    static void addIf(List<String> words, boolean isWanted, String word) {
         if (isWanted) {
             words.add(word);
         }

@@ -1,7 +1,10 @@
 package io.e3fx.app.copyas;
 
+import static io.e3fx.app.copyas.EtcdctlCommand.addIf;
+
 import io.e3fx.client.Bytes;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.eject.Quoting;
 import java.io.IOException;
@@ -24,7 +27,6 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
     static final String LEASE = "\"$LEASE\"";
 
     private static final byte[] ALL = new byte[1];
-    private static final int LAST_BYTE = 0xff;
 
     /**
      * Stands in for {@code $LEASE} until a line has been quoted, because the shell would not expand the variable inside
@@ -97,9 +99,7 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
                 options,
                 Stream.concat(Arrays.stream(words).map(JsonObject::utf8), keys.stream())
                         .toList());
-        return Optional.of(change)
-                .filter(Operation::isText)
-                .map(operation -> new EtcdctlV3Command(operation.words(), List.of()));
+        return change.asCommand();
     }
 
     /** Whether the bytes can be a word of a command line. */
@@ -110,9 +110,10 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
     /** One operation on keys, such as a get, put or delete. */
     private record Operation(String name, List<String> options, List<byte[]> arguments) {
 
-        /** Whether all arguments can be passed on a command line. */
-        boolean isText() {
-            return arguments.stream().map(Bytes::of).allMatch(EtcdctlV3Command::isArgument);
+        /** The operation as a command of its own; empty if an argument is not text. */
+        Optional<EtcdctlV3Command> asCommand() {
+            boolean isText = arguments.stream().map(Bytes::of).allMatch(EtcdctlV3Command::isArgument);
+            return isText ? Optional.of(new EtcdctlV3Command(words(), List.of())) : Optional.empty();
         }
 
         List<String> words() {
@@ -141,9 +142,7 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
     }
 
     private static EtcdctlV3Command single(Operation operation) {
-        return operation.isText()
-                ? new EtcdctlV3Command(operation.words(), List.of())
-                : transaction(List.of(), List.of(operation), List.of());
+        return operation.asCommand().orElseGet(() -> transaction(List.of(), List.of(operation), List.of()));
     }
 
     private static Optional<EtcdctlV3Command> plain(String... words) {
@@ -181,9 +180,7 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
         List<String> options = new ArrayList<>();
         addNumber(options, "--rev=", created.number("start_revision"));
         Operation watch = new Operation("watch", options, range(options, created));
-        return Optional.of(watch)
-                .filter(Operation::isText)
-                .map(operation -> new EtcdctlV3Command(operation.words(), List.of()));
+        return watch.asCommand();
     }
 
     /**
@@ -201,24 +198,12 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
             options.add("--prefix");
             return List.of(new byte[0]);
         }
-        if (isOpen || Arrays.equals(end, prefixEnd(key))) {
+        if (isOpen
+                || Arrays.equals(end, KeyRange.withPrefix(Bytes.of(key)).end().toArray())) {
             options.add(isOpen ? "--from-key" : "--prefix");
             return List.of(key);
         }
         return List.of(key, end);
-    }
-
-    /** The first key after all keys with this prefix. */
-    private static byte[] prefixEnd(byte[] prefix) {
-        int last = prefix.length - 1;
-        while (last >= 0 && (prefix[last] & LAST_BYTE) == LAST_BYTE) {
-            last--;
-        }
-        byte[] end = Arrays.copyOf(prefix, last + 1);
-        if (last >= 0) {
-            end[last]++;
-        }
-        return end;
     }
 
     private static Optional<EtcdctlV3Command> transaction(JsonObject transaction) {
@@ -289,12 +274,6 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
 
     private static String hex(long lease) {
         return Long.toHexString(lease);
-    }
-
-    private static void addIf(List<String> words, boolean isWanted, String word) {
-        if (isWanted) {
-            words.add(word);
-        }
     }
 
     private static void addNumber(List<String> words, String option, long number) {

@@ -8,7 +8,7 @@ import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cli.eject.Programs;
-import io.e3fx.launcher.cli.eject.Quoting;
+import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.os.OperatingSystem;
 import java.net.URLEncoder;
@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -122,8 +121,8 @@ public record RequestText(
             words.addAll(files);
             return steps(request)
                     .gateway(
-                            line(words),
-                            line(with(List.of("curl", "-sL", "-d", "@-"), files)),
+                            Shell.SH.line(words),
+                            Shell.SH.line(with(List.of("curl", "-sL", "-d", "@-"), files)),
                             origin + "/v3",
                             "-H \"Authorization: ");
         }
@@ -133,7 +132,7 @@ public record RequestText(
             user.ifPresent(name -> words.addAll(List.of("-u", name)));
         }
         words.addAll(files);
-        return line(words);
+        return Shell.SH.line(words);
     }
 
     public String httpie(RawRequest request) {
@@ -172,11 +171,12 @@ public record RequestText(
         return isV3
                 ? steps(request)
                         .gateway(
-                                line(words),
-                                line(with(with(List.of("http", "-b"), files), List.of("POST"))),
+                                Shell.SH.line(words),
+                                Shell.SH.line(with(with(List.of("http", "-b"), files), List.of("POST"))),
                                 endpoint + "/v3",
                                 "\"Authorization:")
-                : line(words) + steps(request).storedLogin().map(" -a "::concat).orElse("");
+                : Shell.SH.line(words)
+                        + steps(request).storedLogin().map(" -a "::concat).orElse("");
     }
 
     /** Formats the request for etcdctl in the request's API version; empty if there is no equivalent command. */
@@ -195,7 +195,7 @@ public record RequestText(
             words.addAll(ifUnverified("--insecure-skip-tls-verify"));
             serverName().ifPresent(name -> words.addAll(List.of("--tls-server-name", name)));
             return EtcdctlV3Command.of(request)
-                    .map(command -> steps(request).etcdctl("ETCDCTL_API=3 " + line(words), command));
+                    .map(command -> steps(request).etcdctl("ETCDCTL_API=3 " + Shell.SH.line(words), command));
         }
         // Unlike the v3 command, the v2 command never skips certificate verification, because etcdctl v2 has no such
         // option.
@@ -212,7 +212,7 @@ public record RequestText(
                             .storedLogin()
                             .map("ETCDCTL_USERNAME=%s "::formatted)
                             .orElse("");
-                    return login + "ETCDCTL_API=2 " + line(words);
+                    return login + "ETCDCTL_API=2 " + Shell.SH.line(words);
                 });
     }
 
@@ -294,9 +294,5 @@ public record RequestText(
                         form.parameters().entrySet().stream()
                                 .filter(f -> !f.getKey().equals(VALUE)))
                 .toList();
-    }
-
-    private static String line(List<String> words) {
-        return words.stream().map(Quoting::sh).collect(Collectors.joining(" "));
     }
 }

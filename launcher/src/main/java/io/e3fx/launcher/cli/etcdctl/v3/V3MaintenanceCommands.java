@@ -34,9 +34,7 @@ final class V3MaintenanceCommands {
 
     private static AlarmResponse activeAlarms(V3Session session, String command)
             throws EtcdException, V3CommandException, InterruptedException {
-        if (!session.arguments().positionals().isEmpty()) {
-            throw V3CommandException.badArguments("alarm " + command + " command accepts no arguments");
-        }
+        session.arguments().positionals(0, "alarm " + command + " command accepts no arguments");
         return session.send(V3Method.ALARM.asRead(), AlarmRequest.newBuilder());
     }
 

@@ -183,6 +183,7 @@ record ClusterOpening(
                 stored.map(ClusterRecord::settings).orElse(ClusterSettings.NONE).changedBy(spec);
         if (spec.snapshot().isPresent()) {
             settings = MemberQuota.fitting(
+                    spec.snapshot().get(),
                     spec.snapshot().get().dataBytes(),
                     settings,
                     wanted.members().size());

@@ -41,7 +41,7 @@ public final class FreshStart {
         if (spec.snapshot().isPresent()) {
             SavedCluster snapshot = spec.snapshot().get();
             long dataBytes = snapshot.dataBytes();
-            var _ = MemberQuota.fitting(dataBytes, settings, members);
+            var _ = MemberQuota.fitting(snapshot, dataBytes, settings, members);
             requireOutside(cluster, snapshot.file());
             requireDiskSpace(cluster, snapshot, members * (dataBytes + MEMBER_FILES_BYTES));
             if (settings.listen().isPresent()) {

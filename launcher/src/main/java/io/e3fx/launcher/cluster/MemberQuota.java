@@ -1,7 +1,6 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.admin.SpaceQuota;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
@@ -9,6 +8,8 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
+import io.e3fx.launcher.cluster.spec.SavedCluster;
+import io.e3fx.launcher.cluster.spec.StoreSize;
 import io.e3fx.text.Sizes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,9 +24,6 @@ import java.util.Optional;
  * @param compacts whether the members compact their history once less than a quarter of the quota is free
  */
 public record MemberQuota(long bytes, boolean compacts) {
-
-    /** What a member counts for each version of a key, besides its name and value. */
-    private static final int VERSION_BYTES = 128;
 
     public static MemberQuota of(ClusterSettings settings) {
         return of(settings.memory(), settings.memberFlags());
@@ -60,18 +58,20 @@ public record MemberQuota(long bytes, boolean compacts) {
     public void requireKeepsData(KnownCluster cluster) throws ClusterException, InterruptedException {
         ClusterStatus status = cluster.readStatus();
         if (bytes < of(status.layout().settings()).bytes) {
-            requireKeeps(
-                    cluster.storage(status).quota().map(SpaceQuota::usedBytes).orElseGet(() -> sizeAtStop(cluster)));
+            Optional<StoreSize> size = reportedSize(cluster, status).or(() -> sizeAtStop(cluster));
+            if (size.isPresent()) {
+                requireKeeps(size.get());
+            }
         }
     }
 
     /** Stores the size of a cluster that is about to stop, because only running members know it. */
     static void rememberSize(KnownCluster cluster) {
         try {
-            Optional<SpaceQuota> reported =
-                    cluster.storage(cluster.readStatus()).quota();
-            if (reported.isPresent()) {
-                AtomicFile.write(sizeFile(cluster), Long.toString(reported.get().usedBytes()));
+            Optional<StoreSize> size = reportedSize(cluster, cluster.readStatus());
+            if (size.isPresent()) {
+                AtomicFile.write(
+                        sizeFile(cluster), size.get().bytes() + " " + size.get().historyBytes());
             }
         } catch (IOException | ClusterException _) {
             // The size stays unknown.
@@ -80,11 +80,19 @@ public record MemberQuota(long bytes, boolean compacts) {
         }
     }
 
-    private static long sizeAtStop(KnownCluster cluster) {
+    private static Optional<StoreSize> reportedSize(KnownCluster cluster, ClusterStatus status)
+            throws InterruptedException {
+        return cluster.storage(status).quota().map(space -> new StoreSize(space.usedBytes(), space.historyBytes()));
+    }
+
+    private static Optional<StoreSize> sizeAtStop(KnownCluster cluster) {
         try {
-            return number(Files.readString(sizeFile(cluster)));
+            String[] numbers = Files.readString(sizeFile(cluster)).split(" ", -1);
+            return numbers.length == 2
+                    ? Optional.of(new StoreSize(number(numbers[0]), number(numbers[1])))
+                    : Optional.empty();
         } catch (IOException _) {
-            return 0;
+            return Optional.empty();
         }
     }
 
@@ -93,25 +101,36 @@ public record MemberQuota(long bytes, boolean compacts) {
     }
 
     /** Returns the settings with a heap for the snapshot's data, and rejects a quota that would discard its history. */
-    static ClusterSettings fitting(long dataBytes, ClusterSettings settings, int members) throws ClusterException {
+    static ClusterSettings fitting(SavedCluster snapshot, long dataBytes, ClusterSettings settings, int members)
+            throws ClusterException, InterruptedException {
         ClusterSettings fitted = settings.withMemory(MemberMemory.requiredFor(dataBytes, settings.memory(), members));
-        of(fitted).requireKeeps(dataBytes);
+        MemberQuota quota = of(fitted);
+        // The exact size takes another pass through the file.
+        if (quota.mayCompactAt(dataBytes)) {
+            quota.requireKeeps(snapshot.storeSize());
+        }
         return fitted;
     }
 
-    private void requireKeeps(long usedBytes) throws ClusterException {
-        if (compacts && usedBytes > bytes - bytes / 4) {
+    private boolean mayCompactAt(long usedBytes) {
+        return compacts && bytes - usedBytes < bytes / 4;
+    }
+
+    /** Has the rule of a member's {@code AutoCompaction}, which leaves a history alone if it would free little. */
+    private void requireKeeps(StoreSize size) throws ClusterException {
+        if (mayCompactAt(size.bytes()) && size.historyBytes() > Math.max(bytes - size.bytes(), bytes / 100)) {
             throw new ClusterException(ClusterRejection.of(
-                    ClusterRejection.Reason.QUOTA_TOO_LOW, Sizes.text(bytes), Sizes.text(usedBytes)));
+                    ClusterRejection.Reason.QUOTA_TOO_LOW, Sizes.text(bytes), Sizes.text(size.bytes())));
         }
     }
 
     /** Rejects a seed whose import would exceed the quota. */
     void requireFits(SpooledFile seed) throws ClusterException {
         long seedBytes = seed.entries(Instant.EPOCH)
-                .mapToLong(entry -> (long) VERSION_BYTES
-                        + entry.key().bytes().size()
-                        + entry.value().map(Bytes::size).orElse(0))
+                .mapToLong(entry -> StoreSize.ofVersion(
+                        (long) entry.key().bytes().size()
+                                + entry.value().map(Bytes::size).orElse(0),
+                        false))
                 .sum();
         if (seedBytes > bytes) {
             throw new ClusterException("the seed needs " + Sizes.text(seedBytes) + " in each member, but the quota is "

@@ -25,7 +25,7 @@ class MemberQuotaIT {
     @Test
     void rejectsAQuotaAtWhichTheMembersWouldCompact(@TempDir Path home) throws Exception {
         KnownCluster known = new KnownCluster(ClusterFixture.prepare(home.resolve("demo"), 1));
-        SaveFiles.write(home.resolve("saved"), 3);
+        SaveFiles.write(home.resolve("saved"), 3, 1);
         Optional<MemberMemory> memory = Optional.of(MemberMemory.parse("512m"));
         ClusterSpec spec = ClusterSpec.ANY.withMemory(memory).withSnapshot(new SavedCluster(home.resolve("saved")));
         try (LocalCluster cluster = FreshStart.check(known, spec).open(NodeRuntime.find(), _ -> {})) {
@@ -55,6 +55,23 @@ class MemberQuotaIT {
                     .close();
         }
         assertThat(known.readStatus().layout().settings().memberFlags()).contains("--quota-backend-bytes=3500000");
+    }
+
+    @Test
+    void acceptsAnyQuotaForKeysWithoutHistory(@TempDir Path home) throws Exception {
+        KnownCluster known = new KnownCluster(ClusterFixture.prepare(home.resolve("demo"), 1));
+        SaveFiles.write(home.resolve("saved"), 3);
+        ClusterSpec tight = withFlags("--quota-backend-bytes=3500000");
+        ClusterSpec spec = tight.withSnapshot(new SavedCluster(home.resolve("saved")));
+        ClusterSpec full = withFlags("--quota-backend-bytes=2000000");
+        try (LocalCluster cluster = FreshStart.check(known, spec).open(NodeRuntime.find(), _ -> {})) {
+            cluster.start();
+            cluster.awaitReady(TIMEOUT);
+            MemberQuota.of(Optional.empty(), full.memberFlags().orElseThrow()).requireKeepsData(known);
+        }
+
+        LocalCluster.open(known.folder(), full, NodeRuntime.find(), _ -> {}).close();
+        assertThat(known.readStatus().layout().settings().memberFlags()).contains("--quota-backend-bytes=2000000");
     }
 
     private static ClusterSpec withFlags(String... flags) {

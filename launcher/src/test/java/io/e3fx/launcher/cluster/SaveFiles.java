@@ -24,10 +24,15 @@ public final class SaveFiles {
 
     /** Writes a file whose v3 keys have this many MiB of values. */
     public static void write(Path file, int mebibytes) throws IOException {
+        write(file, mebibytes, mebibytes);
+    }
+
+    /** Spreads the values over this many keys. The others are their history. */
+    public static void write(Path file, int mebibytes, int keyCount) throws IOException {
         V3Store store = V3Store.EMPTY;
         ByteString value = ByteString.owning(new byte[1 << 20]);
         for (int i = 0; i < mebibytes; i++) {
-            store = store.apply(new V3Request.Put(ByteString.of("k" + i), value, 0, Set.of()))
+            store = store.apply(new V3Request.Put(ByteString.of("k" + i % keyCount), value, 0, Set.of()))
                     .next();
         }
         State base = empty();

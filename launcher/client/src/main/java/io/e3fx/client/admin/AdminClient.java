@@ -147,7 +147,12 @@ public final class AdminClient implements AutoCloseable {
         return execute(
                 Request.get(PATH + "quota"),
                 json -> new SpaceQuota(
-                        json.number("usedBytes"), json.number("quotaBytes"), json.list("alarms", String.class)));
+                        json.number("usedBytes"),
+                        json.get("historyBytes", Number.class)
+                                .map(Number::longValue)
+                                .orElse(json.number("usedBytes")),
+                        json.number("quotaBytes"),
+                        json.list("alarms", String.class)));
     }
 
     /**

@@ -51,7 +51,14 @@ record Fields(DataInputStream in) {
     }
 
     void skipBytes() throws IOException {
-        in.skipNBytes(number());
+        var _ = skipCountedBytes();
+    }
+
+    /** Returns the number of bytes that it has skipped. */
+    long skipCountedBytes() throws IOException {
+        long length = number();
+        in.skipNBytes(length);
+        return length;
     }
 
     void skipOptional(Skip element) throws IOException {

@@ -11,7 +11,9 @@ import java.io.InputStream;
  * @param v2Keys includes hidden keys, but no directories
  * @param v3Keys the keys at the file's revision
  */
-public record SaveFileSize(long v2Bytes, long v3Bytes, long v2Keys, long v3Keys) {
+public record SaveFileSize(long v2Bytes, long v3Bytes, long v2Keys, long v3Keys, long v3HistoryBytes) {
+
+    private record Versions(long keys, long historyBytes) {}
 
     private static final int DIRECTORY_TAG = 1;
 
@@ -31,11 +33,12 @@ public record SaveFileSize(long v2Bytes, long v3Bytes, long v2Keys, long v3Keys)
         long v2Keys = countV2Keys(in);
         skipV2History(in);
         if (format == 1) {
-            return new SaveFileSize(v2Bytes, 0, v2Keys, 0);
+            return new SaveFileSize(v2Bytes, 0, v2Keys, 0, 0);
         }
         long v3Bytes = in.number();
         skipV3Header(in, format);
-        return new SaveFileSize(v2Bytes, v3Bytes, v2Keys, countV3Keys(in));
+        Versions versions = readVersions(in);
+        return new SaveFileSize(v2Bytes, v3Bytes, v2Keys, versions.keys(), versions.historyBytes());
     }
 
     /** The v3 quota that holds both keyspaces. It is three quarters of their common capacity. */
@@ -111,25 +114,32 @@ public record SaveFileSize(long v2Bytes, long v3Bytes, long v2Keys, long v3Keys)
     }
 
     /** The versions are sorted by key and revision. A key exists unless its last version is a deletion. */
-    private static long countV3Keys(Fields in) throws IOException {
+    private static Versions readVersions(Fields in) throws IOException {
         long keys = 0;
-        boolean exists = false;
+        long historyBytes = 0;
+        long keyBytes = 0;
+        long liveBytes = 0;
         for (long left = in.number(); left > 0; left--) {
             boolean isSameKey = in.tag() != 0;
             if (!isSameKey) {
-                in.skipBytes();
-            } else if (exists) {
+                keyBytes = in.skipCountedBytes();
+            } else if (liveBytes > 0) {
                 keys--;
+                historyBytes += liveBytes;
             }
             in.skipNumbers(1);
-            exists = in.number() != 0;
-            if (exists) {
-                in.skipNumbers(2);
-                in.skipBytes();
+            boolean isDeletion = in.number() == 0;
+            if (isDeletion) {
+                liveBytes = 0;
+                historyBytes += StoreSize.ofVersion(keyBytes, false);
+            } else {
+                in.skipNumbers(1);
+                boolean isLeased = in.number() != 0;
+                liveBytes = StoreSize.ofVersion(keyBytes + in.skipCountedBytes(), isLeased);
                 keys++;
             }
         }
-        return keys;
+        return new Versions(keys, historyBytes);
     }
 
     private static void skipV2History(Fields in) throws IOException {

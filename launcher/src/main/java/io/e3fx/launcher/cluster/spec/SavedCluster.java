@@ -2,8 +2,10 @@ package io.e3fx.launcher.cluster.spec;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Digests;
+import io.e3fx.snapshot.Change;
 import io.e3fx.snapshot.SnapshotException;
 import io.e3fx.snapshot.SnapshotFile;
 import java.io.BufferedInputStream;
@@ -14,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -30,9 +34,6 @@ public record SavedCluster(Path file) {
     /** The newest format version that members can read. */
     private static final int NEWEST_FORMAT = 3;
 
-    /** The bytes that a member counts for each version of a leased key, in addition to the key and the value. */
-    private static final int VERSION_BYTES = 184;
-
     private static final int DIGEST_BYTES = 32;
     private static final int CHUNK_BYTES = 1 << 16;
 
@@ -48,28 +49,50 @@ public record SavedCluster(Path file) {
         return MemberMemory.requiredFor(dataBytes(), requested, members);
     }
 
-    /** Validates the whole file, and returns the v3 quota that its keys and history need. */
+    /** Validates the whole file, and returns the v3 quota that its keys and history need, even if all were leased. */
     public long dataBytes() throws ClusterException, InterruptedException {
+        if (isSaveFile()) {
+            checkSaveFile();
+            return saveFileSize().quotaBytes();
+        }
+        long[] bytes = {0};
+        forEachChange(change -> bytes[0] += bytes(change, true));
+        return bytes[0];
+    }
+
+    /** Returns the exact size of the v3 keys and history. For an etcd snapshot, it holds all names in memory. */
+    public StoreSize storeSize() throws ClusterException, InterruptedException {
+        if (isSaveFile()) {
+            SaveFileSize size = saveFileSize();
+            return new StoreSize(size.v3Bytes(), size.v3HistoryBytes());
+        }
+        long[] bytes = {0};
+        Map<ByteString, Long> live = new HashMap<>();
+        forEachChange(change -> {
+            long version = bytes(change, change.kv().getLease() != 0);
+            bytes[0] += version;
+            live.put(change.kv().getKey(), change.isDeletion() ? 0 : version);
+        });
+        long liveBytes = live.values().stream().mapToLong(Long::longValue).sum();
+        return new StoreSize(bytes[0], bytes[0] - liveBytes);
+    }
+
+    private static long bytes(Change change, boolean isLeased) {
+        return StoreSize.ofVersion(
+                (long) change.kv().getKey().size() + change.kv().getValue().size(), isLeased);
+    }
+
+    private void forEachChange(SnapshotFile.ChangeVisitor visitor) throws ClusterException, InterruptedException {
         if (!Files.exists(file)) {
             throw new ClusterException("no such file: " + file);
         }
-        long[] bytes = {0};
         try (SnapshotFile snapshot = SnapshotFile.open(file, _ -> {})) {
-            snapshot.forEachChange(
-                    _ -> {},
-                    change -> bytes[0] += (long) VERSION_BYTES
-                            + change.kv().getKey().size()
-                            + change.kv().getValue().size());
+            snapshot.forEachChange(_ -> {}, visitor);
         } catch (SnapshotException e) {
-            if (e.reason() != SnapshotException.Reason.E3FX_SAVE) {
-                throw new ClusterException(file + ": " + e.getMessage(), e);
-            }
-            checkSaveFile();
-            return saveFileSize().quotaBytes();
+            throw new ClusterException(file + ": " + e.getMessage(), e);
         } catch (IOException e) {
             throw new ClusterException("cannot read " + ClusterException.reason(e), e);
         }
-        return bytes[0];
     }
 
     /** Reads a file from {@code e3fx save}. */

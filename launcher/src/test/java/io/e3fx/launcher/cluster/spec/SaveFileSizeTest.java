@@ -101,7 +101,9 @@ class SaveFileSizeTest {
                             state.v2().store().bytes(),
                             state.v3().bytes(),
                             countKeys(state.v2().store().root()),
-                            state.v3().keyspace().range(KeyRange.ALL).size()));
+                            state.v3().keyspace().range(KeyRange.ALL).size(),
+                            state.v3().keyspace().bytes()
+                                    - state.v3().keyspace().liveBytes()));
         }
     }
 }

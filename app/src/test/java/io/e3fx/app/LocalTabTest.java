@@ -90,6 +90,25 @@ class LocalTabTest extends KitWindow {
     }
 
     @Test
+    void aNewSeparatorAsksBeforeItDropsTheUndoHistory() {
+        driver.click("#save");
+        driver.expect(
+                "the saved value", () -> driver.workspace().editor().draftKeys().isEmpty());
+        Workspace page = driver.workspace();
+
+        driver.choose(AppCommand.PREFERENCES);
+        driver.tabTo("#preferences-separator");
+        driver.press(KeyCode.DOWN);
+        driver.click("Later");
+
+        assertThat(driver.workspace()).isSameAs(page);
+        driver.tabTo("#preferences-separator");
+        driver.press(KeyCode.DOWN);
+        driver.click("Apply now");
+        driver.expect("a new page", () -> !driver.workspace().equals(page));
+    }
+
+    @Test
     void resetOfAProductionTabNeedsTheWord() {
         driver.choose(AppCommand.PRODUCTION);
         driver.choose(AppCommand.RESET_LOCAL);

@@ -80,8 +80,8 @@ public final class PastedPuts {
         String why = unfollowed == script.reader.unfollowedLine() ? "puts.unfollowed" : "puts.otherTarget";
         lines.stream()
                 .filter(line -> line.first() == unfollowed)
-                .forEach(
-                        line -> losses.add(Loss.UNFOLLOWED, texts.get(why, String.valueOf(unfollowed), excerpt(line))));
+                .forEach(line -> losses.add(
+                        Loss.UNFOLLOWED, texts.get(why, String.valueOf(unfollowed), excerpt(line), keys.size())));
         List<FileEntry> entries = new ArrayList<>();
         keys.forEach((key, values) -> {
             entries.add(new FileEntry(Bytes.of(key), Bytes.of(values.getLast().text()), Optional.empty()));

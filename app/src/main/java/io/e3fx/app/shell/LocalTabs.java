@@ -16,11 +16,13 @@ import io.e3fx.app.shell.workspace.ClusterPages;
 import io.e3fx.app.shell.workspace.ClusterViewModel;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Dialogs;
+import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.WriteGate;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.ClusterSummary;
 import java.time.Duration;
 import java.time.Instant;
@@ -103,9 +105,20 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
             if (!isCurrent && !old.shown().isCovered()) {
                 Supplier<ClusterPages> next =
                         () -> factory.create(old.access().withSeparator(separator), cluster.members());
-                tabs.runningTasks().beforeReconnecting(old, () -> tabs.replace(old, next));
+                Runnable replace = () -> tabs.runningTasks().beforeReconnecting(old, () -> tabs.replace(old, next));
+                if (old.all().stream().anyMatch(LocalTabs::hasUndoHistory)) {
+                    new Form(host.window(), Icon.WARNING, context.texts(), "newSeparator", cluster.name())
+                            .destructive()
+                            .confirm(replace);
+                } else {
+                    replace.run();
+                }
             }
         }
+    }
+
+    private static boolean hasUndoHistory(Workspace page) {
+        return !page.cluster().changes().journalProperty().get().entries().isEmpty();
     }
 
     @Override

@@ -77,12 +77,14 @@ public final class Dialogs {
     }
 
     static void showCentred(Dialog<?> dialog) {
-        // JavaFX centres the dialog using its preferred width. A long paragraph inflates that width to the length of
-        // the unwrapped text, so cap it to keep the dialog centred.
+        // JavaFX centres the dialog using its preferred width, even if that is outside its limits. A long paragraph
+        // inflates that width to the length of the unwrapped text.
         DialogPane pane = dialog.getDialogPane();
         pane.applyCss();
-        if (pane.getMaxWidth() > 0 && pane.prefWidth(-1) > pane.getMaxWidth()) {
-            pane.setPrefWidth(pane.getMaxWidth());
+        double preferred = pane.prefWidth(-1);
+        double width = Math.max(pane.minWidth(-1), Math.min(preferred, pane.maxWidth(-1)));
+        if (width != preferred) {
+            pane.setPrefWidth(width);
         }
         dialog.show();
     }

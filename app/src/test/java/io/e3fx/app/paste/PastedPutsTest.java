@@ -109,6 +109,14 @@ class PastedPutsTest {
                 .containsPattern("^lines? 3 ");
     }
 
+    @Test
+    void leavesNothingToDecideWithoutAListedPut() throws InvalidFileException {
+        assertThat(losses(read("put() { e \"$1\" \"$2\"; }\nput a 1"), Loss.UNFOLLOWED))
+                .singleElement()
+                .asString()
+                .endsWith(").");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"put() { e \"/app/$1\" \"$2\"; }", "source lib.sh"})
     void countsACallOfTheScriptsOwnPutInsteadOfListingItsWords(String definition) throws Exception {

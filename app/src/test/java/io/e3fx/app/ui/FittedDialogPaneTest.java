@@ -46,6 +46,18 @@ class FittedDialogPaneTest {
     }
 
     @Test
+    void narrowDialogOpensInTheCentre(FxRobot robot) {
+        Dialog<ButtonType> dialog = FxExtension.onFx(() -> Dialogs.create(owner, "Narrow", new Label("Text")));
+        robot.interact(() -> {
+            dialog.getDialogPane().setMinWidth(460);
+            Dialogs.showCentred(dialog);
+        });
+
+        assertThat(dialog.getX() + dialog.getWidth() / 2).isEqualTo(owner.getX() + owner.getWidth() / 2);
+        robot.interact(dialog.getDialogPane().getScene().getWindow()::hide);
+    }
+
+    @Test
     void dialogRegainsItsSizeAfterItWasMaximized(FxRobot robot) {
         Dialog<ButtonType> dialog = FxExtension.onFx(() -> Dialogs.create(owner, "Small", new Label("Some text")));
         robot.interact(dialog::show);

@@ -309,8 +309,7 @@ final class KeyCell extends HBox {
     private static String title(TreeRow row, Texts texts) {
         return switch (row) {
             case TreeRow.Loading loading
-            when loading.bytes() > 0 ->
-                texts.get("tree.loading.progress", Texts.number(loading.children()), loading.bytes() / 1e6);
+            when loading.bytes() > 0 -> texts.get("tree.loading.progress", loading.children(), loading.bytes() / 1e6);
             case TreeRow.Loading _ -> texts.get("tree.loading");
             case TreeRow.Nothing nothing ->
                 switch (nothing.reason()) {

@@ -15,6 +15,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.tree.Transfer;
@@ -130,7 +131,12 @@ final class ClusterSide implements ComparisonSide {
 
     @Override
     public String subject(String targetDirectory) {
-        return host.title(cluster.getValue()) + " " + directory.getText().strip() + " \u2192 " + targetDirectory;
+        String title = host.title(cluster.getValue());
+        String source = directory.getText().strip();
+        if (!source.equals(targetDirectory)) {
+            return title + " " + source + " \u2192 " + targetDirectory;
+        }
+        return source.isEmpty() || source.equals(TreePath.ROOT.toString()) ? title : title + " " + source;
     }
 
     @Override

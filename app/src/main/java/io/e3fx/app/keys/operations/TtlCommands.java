@@ -111,8 +111,8 @@ public final class TtlCommands {
     }
 
     private void run(List<TreePath> paths, ShownRevisions shown, Change change, Notice notice) {
-        TreePath first = paths.getFirst();
-        TaskLabel label = new TaskLabel(Activity.TTL, paths.size() == 1 ? first.toString() : first + ", \u2026");
+        TaskLabel label =
+                new TaskLabel(Activity.TTL, KeyScope.names(paths, page.context().texts()));
         Function<KeyAccess, Job> work = keys -> new TtlRun(
                 keys,
                 paths,

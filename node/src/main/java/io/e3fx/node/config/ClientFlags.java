@@ -1,7 +1,6 @@
 package io.e3fx.node.config;
 
 import io.e3fx.node.config.Flag.Group;
-import io.e3fx.node.config.Flag.Treatment.Used;
 import io.e3fx.node.config.NodeConfig.Auth;
 import io.e3fx.node.config.NodeConfig.Grpc;
 import io.e3fx.node.config.NodeConfig.Jwt;
@@ -17,61 +16,56 @@ import java.util.Optional;
  * causes only a warning, because earlier releases ignored these flags.
  */
 final class ClientFlags {
+
+    static final FlagTable TABLE = new FlagTable();
     private static final Duration DEFAULT_TOKEN_TTL = Duration.ofMinutes(5);
 
     /** The minimum keepalive interval, as in grpc-go. */
     private static final Duration MIN_KEEPALIVE_INTERVAL = Duration.ofSeconds(1);
 
-    private static final Flag<Long> MAX_STREAMS = new Flag<>(
+    private static final Flag<Long> MAX_STREAMS = TABLE.define(
             "max-concurrent-streams",
             FlagTypes.COUNT,
             "4294967295",
-            new Used(Group.V3, "The maximum number of open gRPC calls on one connection; at most 100000."));
-    private static final Flag<String> KEEPALIVE_INTERVAL = new Flag<>(
+            Group.V3,
+            "The maximum number of open gRPC calls on one connection; at most 100000.");
+    private static final Flag<String> KEEPALIVE_INTERVAL = TABLE.define(
             "grpc-keepalive-interval",
             FlagTypes.DURATION,
             "2h",
-            new Used(Group.V3, "Idle time after which a gRPC client is pinged; at least 1s, or 0 to disable pings."));
-    private static final Flag<String> KEEPALIVE_TIMEOUT = new Flag<>(
+            Group.V3,
+            "Idle time after which a gRPC client is pinged; at least 1s, or 0 to disable pings.");
+    private static final Flag<String> KEEPALIVE_TIMEOUT = TABLE.define(
             "grpc-keepalive-timeout",
             FlagTypes.DURATION,
             "20s",
-            new Used(Group.V3, "Time to wait for a ping response before closing the connection; 0 disables pings."));
-    private static final Flag<String> KEEPALIVE_MIN_TIME = new Flag<>(
+            Group.V3,
+            "Time to wait for a ping response before closing the connection; 0 disables pings.");
+    private static final Flag<String> KEEPALIVE_MIN_TIME = TABLE.define(
             "grpc-keepalive-min-time",
             FlagTypes.DURATION,
             "0",
-            new Used(
-                    Group.V3,
-                    "Minimum ping interval for gRPC clients without TLS; faster ones are disconnected."
-                            + " 0: no limit (etcd: 5s)."));
-    private static final Flag<Optional<Jwt>> AUTH_TOKEN = new Flag<>(
+            Group.V3,
+            "Minimum ping interval for gRPC clients without TLS; faster ones are disconnected."
+                    + " 0: no limit (etcd: 5s).");
+    private static final Flag<Optional<Jwt>> AUTH_TOKEN = TABLE.define(
             "auth-token",
             FlagTypes.lenient(ClientFlags::jwt),
             "simple",
-            new Used(
-                    Group.SECURITY,
-                    "Type of v3 auth tokens: 'simple', or"
-                            + " 'jwt,sign-method=RS256,pub-key=FILE,priv-key=FILE,ttl=5m'."));
-    private static final Flag<Long> AUTH_TOKEN_TTL = new Flag<>(
+            Group.SECURITY,
+            "Type of v3 auth tokens: 'simple', or" + " 'jwt,sign-method=RS256,pub-key=FILE,priv-key=FILE,ttl=5m'.");
+    private static final Flag<Long> AUTH_TOKEN_TTL = TABLE.define(
             "auth-token-ttl",
             FlagTypes.COUNT,
             "300",
-            new Used(Group.SECURITY, "TTL of a simple token in seconds, counted from its last use."));
-    private static final Flag<Integer> BCRYPT_COST = new Flag<>(
+            Group.SECURITY,
+            "TTL of a simple token in seconds, counted from its last use.");
+    private static final Flag<Integer> BCRYPT_COST = TABLE.define(
             "bcrypt-cost",
             FlagTypes.lenient(ClientFlags::bcryptCost),
             "10",
-            new Used(Group.SECURITY, "The bcrypt cost of new v3 passwords, from 4 to 31."));
-
-    static final List<Flag<?>> ALL = List.of(
-            MAX_STREAMS,
-            KEEPALIVE_INTERVAL,
-            KEEPALIVE_TIMEOUT,
-            KEEPALIVE_MIN_TIME,
-            AUTH_TOKEN,
-            AUTH_TOKEN_TTL,
-            BCRYPT_COST);
+            Group.SECURITY,
+            "The bcrypt cost of new v3 passwords, from 4 to 31.");
 
     private ClientFlags() {}
 

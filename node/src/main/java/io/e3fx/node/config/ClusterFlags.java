@@ -1,7 +1,6 @@
 package io.e3fx.node.config;
 
 import io.e3fx.node.config.Flag.Group;
-import io.e3fx.node.config.Flag.Treatment.Used;
 import io.e3fx.node.config.NodeConfig.CorruptionChecks;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +14,8 @@ import java.util.Optional;
  * e3fx releases ignored these settings, and a configuration that worked then must still start.
  */
 final class ClusterFlags {
+
+    static final FlagTable TABLE = new FlagTable();
     private static final Flag<Long> MAX_LEARNERS = supportedFlag(
             "max-learners",
             FlagTypes.lenient(FlagTypes.COUNT),
@@ -73,19 +74,6 @@ final class ClusterFlags {
             "1m",
             "The name of --compact-hash-check-time before etcd 3.6; the newer name takes precedence.");
 
-    static final List<Flag<?>> ALL = List.of(
-            MAX_LEARNERS,
-            EXPERIMENTAL_MAX_LEARNERS,
-            GATES,
-            CHECKPOINT,
-            CHECKPOINT_PERSIST,
-            INITIAL_CHECK,
-            CHECK_TIME,
-            EXPERIMENTAL_CHECK_TIME,
-            COMPACT_CHECK,
-            COMPACT_CHECK_TIME,
-            EXPERIMENTAL_COMPACT_CHECK_TIME);
-
     /** Maps each supported feature gate to the equivalent etcd 3.5 flag. */
     private static final Map<String, Flag<Boolean>> FLAGS_BY_GATE = Map.of(
             "LeaseCheckpoint",
@@ -114,15 +102,15 @@ final class ClusterFlags {
     static CorruptionChecks corruptionChecks(FlagValues settings) {
         return new CorruptionChecks(
                 isEnabled(settings, INITIAL_CHECK),
-                interval(settings, preferredIfSet(settings, CHECK_TIME, EXPERIMENTAL_CHECK_TIME)),
+                interval(settings, CHECK_TIME, EXPERIMENTAL_CHECK_TIME),
                 isEnabled(settings, COMPACT_CHECK)
-                        ? interval(
-                                settings, preferredIfSet(settings, COMPACT_CHECK_TIME, EXPERIMENTAL_COMPACT_CHECK_TIME))
+                        ? interval(settings, COMPACT_CHECK_TIME, EXPERIMENTAL_COMPACT_CHECK_TIME)
                         : Duration.ZERO);
     }
 
     /** Returns the flag's interval, or its default if the value is not positive. */
-    private static Duration interval(FlagValues settings, Flag<String> flag) {
+    static Duration interval(FlagValues settings, Flag<String> preferred, Flag<String> old) {
+        Flag<String> flag = preferredIfSet(settings, preferred, old);
         return V3Flags.period(settings.value(flag))
                 .filter(Duration::isPositive)
                 .or(() -> V3Flags.period(flag.defaultText()))
@@ -178,6 +166,6 @@ final class ClusterFlags {
     }
 
     private static <T> Flag<T> supportedFlag(String name, FlagType<T> type, String defaultText, String help) {
-        return new Flag<>(name, type, defaultText, new Used(Group.CLUSTER, help));
+        return TABLE.define(name, type, defaultText, Group.CLUSTER, help);
     }
 }

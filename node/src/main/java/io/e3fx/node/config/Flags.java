@@ -5,9 +5,7 @@ import static io.e3fx.node.config.Flag.Group.CLUSTER;
 import static io.e3fx.node.config.Flag.Group.MEMBER;
 import static io.e3fx.node.config.Flag.Group.PROCESS;
 
-import io.e3fx.node.config.Flag.Group;
 import io.e3fx.node.config.Flag.Treatment.OtherVersion;
-import io.e3fx.node.config.Flag.Treatment.Used;
 import io.e3fx.node.config.NodeConfig.LogLevel;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,42 +20,44 @@ import java.util.stream.Stream;
  * {@link ClientFlags} and {@link TlsFlags}; unsupported flags are in {@link OtherFlags} and {@link OtherVersions}.
  */
 final class Flags {
-    static final Flag<String> NAME = supportedFlag("name", FlagTypes.TEXT, "default", MEMBER, "Name of this member.");
+
+    private static final FlagTable TABLE = new FlagTable();
+    static final Flag<String> NAME = TABLE.define("name", FlagTypes.TEXT, "default", MEMBER, "Name of this member.");
     static final Flag<Path> DATA_DIR =
-            supportedFlag("data-dir", FlagTypes.PATH, "", MEMBER, "Path to the data directory; NAME.etcd if empty.");
-    static final Flag<Path> WAL_DIR = supportedFlag(
+            TABLE.define("data-dir", FlagTypes.PATH, "", MEMBER, "Path to the data directory; NAME.etcd if empty.");
+    static final Flag<Path> WAL_DIR = TABLE.define(
             "wal-dir",
             FlagTypes.PATH,
             "",
             MEMBER,
             "Path to the Raft log directory; inside the data directory if empty.");
-    static final Flag<Long> SNAPSHOT_COUNT = supportedFlag(
+    static final Flag<Long> SNAPSHOT_COUNT = TABLE.define(
             "snapshot-count", FlagTypes.COUNT, "100000", MEMBER, "The maximum number of changes between snapshots.");
-    static final Flag<Long> MAX_SNAPSHOTS = supportedFlag(
+    static final Flag<Long> MAX_SNAPSHOTS = TABLE.define(
             "max-snapshots", FlagTypes.COUNT, "5", MEMBER, "The number of snapshots to retain; 0 keeps all.");
     static final Flag<Long> HEARTBEAT_INTERVAL =
-            supportedFlag("heartbeat-interval", FlagTypes.COUNT, "100", MEMBER, "Heartbeat interval in milliseconds.");
-    static final Flag<Long> ELECTION_TIMEOUT = supportedFlag(
+            TABLE.define("heartbeat-interval", FlagTypes.COUNT, "100", MEMBER, "Heartbeat interval in milliseconds.");
+    static final Flag<Long> ELECTION_TIMEOUT = TABLE.define(
             "election-timeout",
             FlagTypes.COUNT,
             "1000",
             MEMBER,
             "Election timeout in milliseconds; at least 5 heartbeat intervals, at most 50000.");
-    static final Flag<List<NodeUrl>> LISTEN_PEER_URLS = supportedFlag(
+    static final Flag<List<NodeUrl>> LISTEN_PEER_URLS = TABLE.define(
             "listen-peer-urls", FlagTypes.URLS, "http://localhost:2380", MEMBER, "URLs to listen on for peer traffic.");
-    static final Flag<List<NodeUrl>> LISTEN_CLIENT_URLS = supportedFlag(
+    static final Flag<List<NodeUrl>> LISTEN_CLIENT_URLS = TABLE.define(
             "listen-client-urls",
             FlagTypes.URLS,
             "http://localhost:2379",
             MEMBER,
             "URLs to listen on for client traffic: http, https, or a Unix socket as unix://PATH" + " or unixs://PATH.");
-    static final Flag<List<NodeUrl>> LISTEN_CLIENT_HTTP_URLS = supportedFlag(
+    static final Flag<List<NodeUrl>> LISTEN_CLIENT_HTTP_URLS = TABLE.define(
             "listen-client-http-urls",
             FlagTypes.lenient(FlagTypes.URLS),
             "",
             MEMBER,
             "Additional URLs that serve clients over HTTP/1.1 only: everything but gRPC.");
-    static final Flag<List<NodeUrl>> LISTEN_METRICS_URLS = supportedFlag(
+    static final Flag<List<NodeUrl>> LISTEN_METRICS_URLS = TABLE.define(
             "listen-metrics-urls",
             FlagTypes.URLS,
             "",
@@ -65,177 +65,142 @@ final class Flags {
             "Additional URLs that serve only /metrics, /health, /livez and /readyz; https uses"
                     + " the client TLS settings.");
 
-    static final Flag<List<NodeUrl>> INITIAL_ADVERTISE_PEER_URLS = supportedFlag(
+    static final Flag<List<NodeUrl>> INITIAL_ADVERTISE_PEER_URLS = TABLE.define(
             "initial-advertise-peer-urls",
             FlagTypes.URLS,
             "http://localhost:2380",
             CLUSTER,
             "Peer URLs to advertise to the rest of the cluster.");
-    static final Flag<List<NodeUrl>> ADVERTISE_CLIENT_URLS = supportedFlag(
+    static final Flag<List<NodeUrl>> ADVERTISE_CLIENT_URLS = TABLE.define(
             "advertise-client-urls",
             FlagTypes.URLS,
             "http://localhost:2379",
             CLUSTER,
             "Client URLs to advertise; required with --listen-client-urls.");
-    static final Flag<String> INITIAL_CLUSTER = supportedFlag(
+    static final Flag<String> INITIAL_CLUSTER = TABLE.define(
             "initial-cluster",
             FlagTypes.TEXT,
             "",
             CLUSTER,
             "Initial members for bootstrapping, as NAME=PEER-URL,...; only this member if omitted.");
-    static final Flag<String> INITIAL_CLUSTER_TOKEN = supportedFlag(
+    static final Flag<String> INITIAL_CLUSTER_TOKEN = TABLE.define(
             "initial-cluster-token",
             FlagTypes.TEXT,
             "etcd-cluster",
             CLUSTER,
             "Distinguishes clusters that have the same URLs; the cluster ID and member IDs are" + " derived from it.");
-    static final Flag<ClusterState> INITIAL_CLUSTER_STATE = supportedFlag(
+    static final Flag<ClusterState> INITIAL_CLUSTER_STATE = TABLE.define(
             "initial-cluster-state",
             FlagTypes.STATE,
             "new",
             CLUSTER,
             "'new' to bootstrap a cluster, 'existing' to join a running one.");
-    static final Flag<Path> INITIAL_SNAPSHOT = supportedFlag(
+    static final Flag<Path> INITIAL_SNAPSHOT = TABLE.define(
             "initial-snapshot",
             FlagTypes.PATH,
             "",
             CLUSTER,
             "Bootstrap from this file, written by 'etcdctl snapshot save' or 'e3fx save'; use it on all initial members.");
-    static final Flag<List<String>> MOVED_PEER_URLS = supportedFlag(
+    static final Flag<List<String>> MOVED_PEER_URLS = TABLE.define(
             "moved-peer-urls",
             FlagTypes.NAMES,
             "",
             CLUSTER,
             "Replace the registered peer URLs, as MEMBER=PEER-URL,...; MEMBER is an ID or an initial member's name.");
-    static final Flag<Boolean> FORCE_NEW_CLUSTER = supportedFlag(
+    static final Flag<Boolean> FORCE_NEW_CLUSTER = TABLE.define(
             "force-new-cluster",
             FlagTypes.SWITCH,
             "false",
             CLUSTER,
             "Recover from a lost quorum: keep the data of this member and remove all other members.");
-    static final Flag<Boolean> STRICT_RECONFIG_CHECK = supportedFlag(
+    static final Flag<Boolean> STRICT_RECONFIG_CHECK = TABLE.define(
             "strict-reconfig-check",
             FlagTypes.SWITCH,
             "true",
             CLUSTER,
             "Reject membership changes that would cause quorum loss.");
 
-    static final Flag<Boolean> ENABLE_V2 = supportedFlag(
+    static final Flag<Boolean> ENABLE_V2 = TABLE.define(
             "enable-v2", FlagTypes.SWITCH, "true", ACCESS, "Serve the v2 API (etcd's own default is false).");
-    static final Flag<List<String>> CORS = supportedFlag(
+    static final Flag<List<String>> CORS = TABLE.define(
             "cors",
             FlagTypes.ORIGINS,
             "*",
             ACCESS,
             "Comma-separated origins that are allowed to send cross-origin (CORS) requests.");
-    static final Flag<List<String>> HOST_WHITELIST = supportedFlag(
+    static final Flag<List<String>> HOST_WHITELIST = TABLE.define(
             "host-whitelist",
             FlagTypes.WORDS,
             "*",
             ACCESS,
             "Comma-separated host names that are accepted in requests.");
 
-    static final Flag<LogLevel> LOG_LEVEL = supportedFlag(
+    static final Flag<LogLevel> LOG_LEVEL = TABLE.define(
             "log-level",
             FlagTypes.LOG_LEVEL,
             "info",
             PROCESS,
             "debug, info, warn or error; panic and fatal are treated as error.");
     static final Flag<Boolean> DEBUG =
-            supportedFlag("debug", FlagTypes.SWITCH, "false", PROCESS, "The same as --log-level=debug.");
-    static final Flag<List<String>> LOG_OUTPUTS = supportedFlag(
+            TABLE.define("debug", FlagTypes.SWITCH, "false", PROCESS, "The same as --log-level=debug.");
+    static final Flag<List<String>> LOG_OUTPUTS = TABLE.define(
             "log-outputs",
             FlagTypes.NAMES,
             "default",
             PROCESS,
             "Log destinations: stderr (also selected by default and systemd/journal), stdout, or"
                     + " files to append to.");
-    static final Flag<List<String>> LOG_OUTPUT = supportedFlag(
+    static final Flag<List<String>> LOG_OUTPUT = TABLE.define(
             "log-output", FlagTypes.NAMES, "default", PROCESS, "Former name of --log-outputs, which takes precedence.");
-    static final Flag<Path> CONFIG_FILE = supportedFlag(
+    static final Flag<Path> CONFIG_FILE = TABLE.define(
             "config-file",
             FlagTypes.PATH,
             "",
             PROCESS,
             "YAML configuration file; if set, other flags and environment variables are ignored.");
-    static final Flag<Boolean> EXIT_ON_STDIN_CLOSE = supportedFlag(
+    static final Flag<Boolean> EXIT_ON_STDIN_CLOSE = TABLE.define(
             "exit-on-stdin-close",
             FlagTypes.SWITCH,
             "false",
             PROCESS,
             "Exit when standard input closes; for a member started by another program.");
-    static final Flag<Path> STAY_FILE = supportedFlag(
+    static final Flag<Path> STAY_FILE = TABLE.define(
             "stay-file",
             FlagTypes.PATH,
             "",
             PROCESS,
             "Keep running after standard input closes while this file exists or the 'lock' file"
                     + " next to it is locked.");
-    static final Flag<Path> SETUP_FILE = supportedFlag(
+    static final Flag<Path> SETUP_FILE = TABLE.define(
             "setup-file",
             FlagTypes.PATH,
             "",
             PROCESS,
             "Report 'not ready' until this file is deleted, except to requests with the token that it contains.");
-    static final Flag<Boolean> FAULT_INJECTION = supportedFlag(
+    static final Flag<Boolean> FAULT_INJECTION = TABLE.define(
             "fault-injection",
             FlagTypes.SWITCH,
             "false",
             PROCESS,
             "Allow injecting faults and clock skew, for testing.");
-    static final Flag<Boolean> LOCAL_CLUSTER = supportedFlag(
+    static final Flag<Boolean> LOCAL_CLUSTER = TABLE.define(
             "local-cluster",
             FlagTypes.SWITCH,
             "false",
             PROCESS,
             "Serve the admin API only at 127.0.0.1, and check host names on all addresses as on loopback.");
     static final Flag<Boolean> VERSION =
-            supportedFlag("version", FlagTypes.SWITCH, "false", PROCESS, "Print the versions and exit.");
+            TABLE.define("version", FlagTypes.SWITCH, "false", PROCESS, "Print the versions and exit.");
     static final Flag<Boolean> HELP =
-            supportedFlag("help", FlagTypes.SWITCH, "false", PROCESS, "Print this help and exit.");
+            TABLE.define("help", FlagTypes.SWITCH, "false", PROCESS, "Print this help and exit.");
 
     /** All known flags; the supported ones come first, in help order. */
     static final List<Flag<?>> ALL = Stream.of(
-                    List.<Flag<?>>of(
-                            NAME,
-                            DATA_DIR,
-                            WAL_DIR,
-                            SNAPSHOT_COUNT,
-                            MAX_SNAPSHOTS,
-                            HEARTBEAT_INTERVAL,
-                            ELECTION_TIMEOUT,
-                            LISTEN_PEER_URLS,
-                            LISTEN_CLIENT_URLS,
-                            LISTEN_CLIENT_HTTP_URLS,
-                            LISTEN_METRICS_URLS,
-                            INITIAL_ADVERTISE_PEER_URLS,
-                            ADVERTISE_CLIENT_URLS,
-                            INITIAL_CLUSTER,
-                            INITIAL_CLUSTER_TOKEN,
-                            INITIAL_CLUSTER_STATE,
-                            INITIAL_SNAPSHOT,
-                            MOVED_PEER_URLS,
-                            FORCE_NEW_CLUSTER,
-                            STRICT_RECONFIG_CHECK,
-                            ENABLE_V2,
-                            CORS,
-                            HOST_WHITELIST,
-                            LOG_LEVEL,
-                            DEBUG,
-                            LOG_OUTPUTS,
-                            LOG_OUTPUT,
-                            CONFIG_FILE,
-                            EXIT_ON_STDIN_CLOSE,
-                            STAY_FILE,
-                            SETUP_FILE,
-                            FAULT_INJECTION,
-                            LOCAL_CLUSTER,
-                            VERSION,
-                            HELP),
-                    ClusterFlags.ALL,
-                    V3Flags.ALL,
-                    ClientFlags.ALL,
-                    TlsFlags.ALL,
+                    TABLE.flags(),
+                    ClusterFlags.TABLE.flags(),
+                    V3Flags.TABLE.flags(),
+                    ClientFlags.TABLE.flags(),
+                    TlsFlags.TABLE.flags(),
                     OtherFlags.ALL,
                     OtherVersions.FLAGS)
             .flatMap(List::stream)
@@ -259,10 +224,5 @@ final class Flags {
 
     static Optional<Flag<?>> named(String name) {
         return Optional.ofNullable(BY_NAME.get(name));
-    }
-
-    private static <T> Flag<T> supportedFlag(
-            String name, FlagType<T> type, String defaultText, Group group, String help) {
-        return new Flag<>(name, type, defaultText, new Used(group, help));
     }
 }

@@ -2,12 +2,13 @@ package io.e3fx.node.config;
 
 import static io.e3fx.node.config.Flag.Group.SECURITY;
 
-import io.e3fx.node.config.Flag.Treatment.Used;
 import java.nio.file.Path;
 import java.util.List;
 
 /** The supported TLS flags. */
 final class TlsFlags {
+
+    static final FlagTable TABLE = new FlagTable();
     static final Flag<Path> CERT_FILE =
             path("cert-file", "Server certificate for client connections, in PEM format; required for https.");
     static final Flag<Path> KEY_FILE =
@@ -15,67 +16,67 @@ final class TlsFlags {
     static final Flag<Path> TRUSTED_CA_FILE = path(
             "trusted-ca-file",
             "CA certificates for verifying clients, in PEM format; if set, clients must present" + " a certificate.");
-    static final Flag<Boolean> CLIENT_CERT_AUTH = new Flag<>(
+    static final Flag<Boolean> CLIENT_CERT_AUTH = TABLE.define(
             "client-cert-auth",
             FlagTypes.SWITCH,
             "false",
-            new Used(
-                    SECURITY,
-                    "Require a client certificate, whose CN is the user name. Uses the system CAs"
-                            + " without --trusted-ca-file."));
+            SECURITY,
+            "Require a client certificate, whose CN is the user name. Uses the system CAs"
+                    + " without --trusted-ca-file.");
     static final Flag<Path> CLIENT_CRL_FILE =
             path("client-crl-file", "Revocation list for client certificates, in PEM or DER format.");
-    static final Flag<List<String>> CLIENT_CERT_ALLOWED_HOSTNAME = new Flag<>(
+    static final Flag<List<String>> CLIENT_CERT_ALLOWED_HOSTNAME = TABLE.define(
             "client-cert-allowed-hostname",
             FlagTypes.NAMES,
             "",
-            new Used(
-                    SECURITY,
-                    "Comma-separated names or IP addresses; a client certificate must be issued for one of them."));
+            SECURITY,
+            "Comma-separated names or IP addresses; a client certificate must be issued for one of them.");
     static final Flag<Path> PEER_CERT_FILE =
             path("peer-cert-file", "Certificate for peer connections, in PEM format; required for https.");
     static final Flag<Path> PEER_KEY_FILE = path("peer-key-file", "Private key for --peer-cert-file, in PEM format.");
     static final Flag<Path> PEER_TRUSTED_CA_FILE = path(
             "peer-trusted-ca-file",
             "CA certificates for verifying peers, in PEM format; if set, peers must present a" + " certificate.");
-    static final Flag<Boolean> PEER_CLIENT_CERT_AUTH = new Flag<>(
+    static final Flag<Boolean> PEER_CLIENT_CERT_AUTH = TABLE.define(
             "peer-client-cert-auth",
             FlagTypes.SWITCH,
             "false",
-            new Used(SECURITY, "Require a certificate from connecting peers."));
+            SECURITY,
+            "Require a certificate from connecting peers.");
     static final Flag<Path> PEER_CRL_FILE =
             path("peer-crl-file", "Revocation list for peer certificates, in PEM or DER format.");
-    static final Flag<List<String>> PEER_CERT_ALLOWED_CN = new Flag<>(
+    static final Flag<List<String>> PEER_CERT_ALLOWED_CN = TABLE.define(
             "peer-cert-allowed-cn",
             FlagTypes.NAMES,
             "",
-            new Used(SECURITY, "Comma-separated common names; a peer certificate must have one of them."));
-    static final Flag<List<String>> PEER_CERT_ALLOWED_HOSTNAME = new Flag<>(
+            SECURITY,
+            "Comma-separated common names; a peer certificate must have one of them.");
+    static final Flag<List<String>> PEER_CERT_ALLOWED_HOSTNAME = TABLE.define(
             "peer-cert-allowed-hostname",
             FlagTypes.NAMES,
             "",
-            new Used(
-                    SECURITY,
-                    "Comma-separated names or IP addresses; a peer certificate must be issued for one of them."));
-    static final Flag<List<String>> CIPHER_SUITES = new Flag<>(
+            SECURITY,
+            "Comma-separated names or IP addresses; a peer certificate must be issued for one of them.");
+    static final Flag<List<String>> CIPHER_SUITES = TABLE.define(
             "cipher-suites",
             FlagTypes.NAMES,
             "",
-            new Used(SECURITY, "Comma-separated TLS 1.2 cipher suites; TLS 1.3 suites are always enabled."));
+            SECURITY,
+            "Comma-separated TLS 1.2 cipher suites; TLS 1.3 suites are always enabled.");
 
-    static final Flag<String> MIN_VERSION = new Flag<>(
+    static final Flag<String> MIN_VERSION = TABLE.define(
             "tls-min-version",
             FlagTypes.oneOf("", "TLS1.0", "TLS1.1", "TLS1.2", "TLS1.3"),
             "TLS1.2",
-            new Used(
-                    SECURITY,
-                    "The minimum TLS version for clients and peers: TLS1.2 or TLS1.3; older versions are"
-                            + " treated as TLS1.2."));
-    static final Flag<String> MAX_VERSION = new Flag<>(
+            SECURITY,
+            "The minimum TLS version for clients and peers: TLS1.2 or TLS1.3; older versions are"
+                    + " treated as TLS1.2.");
+    static final Flag<String> MAX_VERSION = TABLE.define(
             "tls-max-version",
             FlagTypes.lenient(FlagTypes.oneOf("", "TLS1.2", "TLS1.3")),
             "",
-            new Used(SECURITY, "The maximum TLS version for clients and peers: TLS1.2 or TLS1.3; TLS1.3 if empty."));
+            SECURITY,
+            "The maximum TLS version for clients and peers: TLS1.2 or TLS1.3; TLS1.3 if empty.");
     static final Flag<Path> CA_FILE = path("ca-file", "Former name of --trusted-ca-file, which takes precedence.");
     static final Flag<Path> PEER_CA_FILE =
             path("peer-ca-file", "Former name of --peer-trusted-ca-file, which takes precedence.");
@@ -84,54 +85,28 @@ final class TlsFlags {
             path("peer-client-cert-file", "Certificate for outgoing peer connections; --peer-cert-file if empty.");
     static final Flag<Path> PEER_CLIENT_KEY_FILE =
             path("peer-client-key-file", "Private key for --peer-client-cert-file, in PEM format.");
-    static final Flag<Boolean> AUTO_TLS = new Flag<>(
+    static final Flag<Boolean> AUTO_TLS = TABLE.define(
             "auto-tls",
             FlagTypes.SWITCH,
             "false",
-            new Used(SECURITY, "Without --cert-file, use a self-signed certificate in DATA-DIR/fixtures/client."));
-    static final Flag<Boolean> PEER_AUTO_TLS = new Flag<>(
+            SECURITY,
+            "Without --cert-file, use a self-signed certificate in DATA-DIR/fixtures/client.");
+    static final Flag<Boolean> PEER_AUTO_TLS = TABLE.define(
             "peer-auto-tls",
             FlagTypes.SWITCH,
             "false",
-            new Used(
-                    SECURITY,
-                    "Without --peer-cert-file, use a self-signed certificate; members then do not verify each other."));
-    static final Flag<Long> SELF_SIGNED_YEARS = new Flag<>(
+            SECURITY,
+            "Without --peer-cert-file, use a self-signed certificate; members then do not verify each other.");
+    static final Flag<Long> SELF_SIGNED_YEARS = TABLE.define(
             "self-signed-cert-validity",
             FlagTypes.lenient(FlagTypes.COUNT),
             "1",
-            new Used(
-                    SECURITY, "Validity of self-signed certificates in years; an expired one is replaced at startup."));
-
-    /** All TLS flags, in help order. */
-    static final List<Flag<?>> ALL = List.of(
-            CERT_FILE,
-            KEY_FILE,
-            TRUSTED_CA_FILE,
-            CLIENT_CERT_AUTH,
-            CLIENT_CRL_FILE,
-            CLIENT_CERT_ALLOWED_HOSTNAME,
-            PEER_CERT_FILE,
-            PEER_KEY_FILE,
-            PEER_TRUSTED_CA_FILE,
-            PEER_CLIENT_CERT_AUTH,
-            PEER_CRL_FILE,
-            PEER_CERT_ALLOWED_CN,
-            PEER_CERT_ALLOWED_HOSTNAME,
-            CIPHER_SUITES,
-            MIN_VERSION,
-            MAX_VERSION,
-            CA_FILE,
-            PEER_CA_FILE,
-            PEER_CLIENT_CERT_FILE,
-            PEER_CLIENT_KEY_FILE,
-            AUTO_TLS,
-            PEER_AUTO_TLS,
-            SELF_SIGNED_YEARS);
+            SECURITY,
+            "Validity of self-signed certificates in years; an expired one is replaced at startup.");
 
     private TlsFlags() {}
 
     private static Flag<Path> path(String name, String help) {
-        return new Flag<>(name, FlagTypes.PATH, "", new Used(SECURITY, help));
+        return TABLE.define(name, FlagTypes.PATH, "", SECURITY, help);
     }
 }

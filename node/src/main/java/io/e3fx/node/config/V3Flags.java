@@ -1,7 +1,6 @@
 package io.e3fx.node.config;
 
 import io.e3fx.node.config.Flag.Group;
-import io.e3fx.node.config.Flag.Treatment.Used;
 import io.e3fx.node.config.NodeConfig.Gateway;
 import io.e3fx.node.config.NodeConfig.V3Api;
 import io.e3fx.text.Durations;
@@ -12,6 +11,8 @@ import java.util.regex.Pattern;
 
 /** Defines the supported v3 API flags and builds the v3 settings from them. */
 final class V3Flags {
+
+    static final FlagTable TABLE = new FlagTable();
     static final Flag<Boolean> GATEWAY = supportedFlag(
             "enable-grpc-gateway",
             FlagTypes.SWITCH,
@@ -62,17 +63,6 @@ final class V3Flags {
             "10m",
             "The name of --watch-progress-notify-interval before etcd 3.6; the newer name takes precedence.");
 
-    static final List<Flag<?>> ALL = List.of(
-            GATEWAY,
-            MAX_TXN_OPS,
-            MAX_REQUEST_BYTES,
-            QUOTA,
-            COMPACTION_MODE,
-            COMPACTION_RETENTION,
-            COMPACTION_NEAR_QUOTA,
-            PROGRESS_INTERVAL,
-            EXPERIMENTAL_PROGRESS_INTERVAL);
-
     private static final Duration MIN_PROGRESS_INTERVAL = Duration.ofMillis(100);
     private static final Pattern NUMBER = Pattern.compile("\\+?[0-9]+");
 
@@ -91,11 +81,7 @@ final class V3Flags {
 
     /** Returns the progress notification interval. As in etcd, a value that is not positive selects the default. */
     private static Duration progressInterval(FlagValues settings) {
-        Flag<String> flag = settings.isGiven(PROGRESS_INTERVAL) ? PROGRESS_INTERVAL : EXPERIMENTAL_PROGRESS_INTERVAL;
-        Duration interval = period(settings.value(flag))
-                .filter(Duration::isPositive)
-                .or(() -> period(flag.defaultText()))
-                .orElseThrow();
+        Duration interval = ClusterFlags.interval(settings, PROGRESS_INTERVAL, EXPERIMENTAL_PROGRESS_INTERVAL);
         return interval.compareTo(MIN_PROGRESS_INTERVAL) < 0 ? MIN_PROGRESS_INTERVAL : interval;
     }
 
@@ -149,6 +135,6 @@ final class V3Flags {
     }
 
     private static <T> Flag<T> supportedFlag(String name, FlagType<T> type, String defaultText, String help) {
-        return new Flag<>(name, type, defaultText, new Used(Group.V3, help));
+        return TABLE.define(name, type, defaultText, Group.V3, help);
     }
 }

@@ -3,6 +3,7 @@ package io.e3fx.app.copyas;
 import io.e3fx.app.paste.PastedCommand;
 import io.e3fx.app.paste.UnsupportedSyntaxException;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import java.net.URLEncoder;
@@ -273,7 +274,7 @@ public final class CurlParser {
                     method.orElse(defaultMethod), target, hasBody && !isJson ? Optional.of(body) : Optional.empty());
             if (hasBody && isJson) {
                 request = new RawRequest(
-                        request.method(), request.path(), request.query(), Optional.of(new RawRequest.Body.Json(body)));
+                        request.method(), request.path(), request.query(), Optional.of(new Request.Body.Json(body)));
             }
             List<String> path = request.segments();
             if (path.isEmpty() || !(API_ROOTS.contains(path.getFirst()) || GatewayCall.isGatewayPath(path))) {

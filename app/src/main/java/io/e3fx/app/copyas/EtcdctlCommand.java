@@ -1,6 +1,7 @@
 package io.e3fx.app.copyas;
 
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ public final class EtcdctlCommand {
         String rest = request.path().substring(KEYS.length());
         String key = rest.isEmpty() ? "/" : rest;
         Map<String, String> form =
-                request.body().isPresent() && request.body().get() instanceof RawRequest.Body.Form fields
+                request.body().isPresent() && request.body().get() instanceof Request.Body.Form fields
                         ? fields.parameters()
                         : Map.of();
         return switch (request.method()) {

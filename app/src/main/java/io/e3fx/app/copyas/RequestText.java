@@ -5,6 +5,7 @@ import io.e3fx.app.session.requests.Secrets;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cli.eject.Programs;
@@ -108,8 +109,8 @@ public record RequestText(
         }
         request.body().ifPresent(body -> {
             switch (body) {
-                case RawRequest.Body.Form form -> fields(form).forEach(field -> addData(words, field));
-                case RawRequest.Body.Json json ->
+                case Request.Body.Form form -> fields(form).forEach(field -> addData(words, field));
+                case Request.Body.Json json ->
                     words.addAll(List.of("-H", "Content-Type: application/json", "-d", json.text()));
             }
         });
@@ -153,16 +154,16 @@ public record RequestText(
         List<String> items = new ArrayList<>();
         if (request.body().isPresent()) {
             switch (request.body().get()) {
-                case RawRequest.Body.Form form
+                case Request.Body.Form form
                 when isPlainForHttpie(form) -> {
                     words.add("--form");
                     fields(form).forEach(field -> items.add(field.getKey() + "=" + field.getValue()));
                 }
-                case RawRequest.Body.Form _ -> {
+                case Request.Body.Form _ -> {
                     words.addAll(List.of("--raw", request.bodyText().orElse("")));
                     items.add(FORM_TYPE);
                 }
-                case RawRequest.Body.Json json -> words.addAll(List.of("--raw", json.text()));
+                case Request.Body.Json json -> words.addAll(List.of("--raw", json.text()));
             }
         }
         words.add(request.method());
@@ -280,14 +281,14 @@ public record RequestText(
      * Whether the fields can be passed to HTTPie as plain {@code name=value} arguments. They must contain nothing that
      * HTTPie would read as a file name, another separator or a backslash escape.
      */
-    private static boolean isPlainForHttpie(RawRequest.Body.Form form) {
+    private static boolean isPlainForHttpie(Request.Body.Form form) {
         return form.parameters().entrySet().stream()
                 .allMatch(field ->
                         field.getKey().matches("[A-Za-z]+") && !field.getValue().matches("(?s)[=@].*|.*[\\\\\0].*"));
     }
 
     /** Returns the form's fields with {@code value} first, which is the customary order in curl commands for etcd. */
-    private static List<Map.Entry<String, String>> fields(RawRequest.Body.Form form) {
+    private static List<Map.Entry<String, String>> fields(Request.Body.Form form) {
         return Stream.concat(
                         form.parameters().entrySet().stream()
                                 .filter(f -> f.getKey().equals(VALUE)),

@@ -12,6 +12,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -102,7 +103,7 @@ class CurlParserTest {
                         "POST",
                         "/v2/members",
                         new java.util.TreeMap<>(),
-                        Optional.of(new RawRequest.Body.Json("{\"peerURLs\":[\"http://a=b&c\"]}"))));
+                        Optional.of(new Request.Body.Json("{\"peerURLs\":[\"http://a=b&c\"]}"))));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.e3fx.app.session.requests;
 
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -14,13 +15,13 @@ public final class Secrets {
 
     /** Returns the request with any password replaced by asterisks. */
     public static RawRequest masked(RawRequest request) {
-        if (request.body().isPresent() && request.body().get() instanceof RawRequest.Body.Json json) {
+        if (request.body().isPresent() && request.body().get() instanceof Request.Body.Json json) {
             return new RawRequest(
                     request.method(),
                     request.path(),
                     request.query(),
-                    Optional.of(new RawRequest.Body.Json(
-                            PASSWORD.matcher(json.text()).replaceAll("$1\"***\""))));
+                    Optional.of(
+                            new Request.Body.Json(PASSWORD.matcher(json.text()).replaceAll("$1\"***\""))));
         }
         return request;
     }

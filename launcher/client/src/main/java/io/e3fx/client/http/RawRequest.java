@@ -1,5 +1,6 @@
 package io.e3fx.client.http;
 
+import io.e3fx.client.http.Request.Body;
 import io.e3fx.text.GoFormat;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -30,14 +31,6 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
 
     /** The body of a v3 quorum check, which reads one key without its value. */
     private static final Pattern CONFIRMATION = Pattern.compile("\\{\"key\":\"[^\"]*\",\"keys_only\":true}");
-
-    /** A form or JSON request body. */
-    public sealed interface Body {
-
-        record Form(SortedMap<String, String> parameters) implements Body {}
-
-        record Json(String text) implements Body {}
-    }
 
     public RawRequest {
         boolean isKnown =
@@ -120,14 +113,11 @@ public record RawRequest(String method, String path, SortedMap<String, String> q
 
     /** Returns the encoded body. */
     public Optional<String> bodyText() {
-        return request().body().map(Request.Body::text);
+        return body.map(Body::text);
     }
 
     public Request request() {
-        return new Request(Request.Method.valueOf(method), path, query, body.map(content -> switch (content) {
-            case Body.Form form -> new Request.Body.Form(form.parameters());
-            case Body.Json json -> new Request.Body.Json(json.text());
-        }));
+        return new Request(Request.Method.valueOf(method), path, query, body);
     }
 
     /** Parses a query or form. For a duplicate name the first value wins, as on the server. */

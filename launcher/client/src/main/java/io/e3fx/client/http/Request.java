@@ -53,7 +53,7 @@ public record Request(Method method, String path, SortedMap<String, String> quer
     }
 
     /** A form or JSON request body. */
-    sealed interface Body {
+    public sealed interface Body {
 
         String text();
 

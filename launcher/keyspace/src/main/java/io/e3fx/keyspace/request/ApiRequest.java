@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.request;
 
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.EventType;
 import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.text.GoFormat;
@@ -91,7 +92,7 @@ public sealed interface ApiRequest {
     /** Whether the query or the form has a {@code recursive} parameter that Go does not read as false. */
     private static boolean isRecursive(RawRequest raw) {
         Map<String, String> form =
-                raw.body().orElse(null) instanceof RawRequest.Body.Form(var parameters) ? parameters : Map.of();
+                raw.body().orElse(null) instanceof Request.Body.Form(var parameters) ? parameters : Map.of();
         return Stream.of(raw.query(), form)
                 .map(given -> given.getOrDefault("recursive", ""))
                 .anyMatch(value ->

@@ -3,6 +3,7 @@ package io.e3fx.client.v3.kv;
 import com.google.protobuf.Message;
 import io.e3fx.client.Key;
 import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.v3.rpc.ByteRange;
@@ -84,6 +85,6 @@ public final class KeyCalls {
                 "POST",
                 "/v3/" + method,
                 new TreeMap<>(),
-                Optional.of(new RawRequest.Body.Json(MessageJson.text(message.build()))));
+                Optional.of(new Request.Body.Json(MessageJson.text(message.build()))));
     }
 }

@@ -16,14 +16,6 @@ import java.util.List;
  */
 public final class AuthClient {
 
-    public enum Put {
-        CREATED,
-        /** The password of an existing user was changed. */
-        CHANGED
-    }
-
-    private static final int CREATED = 201;
-
     private final Failover failover;
 
     AuthClient(Failover failover) {
@@ -59,12 +51,16 @@ public final class AuthClient {
      *
      * @param password not empty
      */
-    public Reply<Put> putUser(String name, String password) throws EtcdException, InterruptedException {
-        return putPassword(name, AuthCodec.userWithPassword(name, password));
+    public Reply<String> putUser(String name, String password) throws EtcdException, InterruptedException {
+        return failover.execute(
+                put(userPath(name), AuthCodec.userWithPassword(name, password)),
+                response -> acknowledged(response, name));
     }
 
-    public Reply<Put> changePassword(String name, String password) throws EtcdException, InterruptedException {
-        return putPassword(name, AuthCodec.userWithNewPassword(name, password));
+    public Reply<String> changePassword(String name, String password) throws EtcdException, InterruptedException {
+        return failover.execute(
+                put(userPath(name), AuthCodec.userWithNewPassword(name, password)),
+                response -> acknowledged(response, name));
     }
 
     /** Grants roles, which need not exist. Rejected if the user already has one of them. */
@@ -82,7 +78,8 @@ public final class AuthClient {
     }
 
     public Reply<String> removeUser(String name) throws EtcdException, InterruptedException {
-        return failover.execute(Request.of(Request.Method.DELETE, userPath(name)), response -> removed(response, name));
+        return failover.execute(
+                Request.of(Request.Method.DELETE, userPath(name)), response -> acknowledged(response, name));
     }
 
     /** Returns all roles sorted by name, always including {@code root}. */
@@ -118,14 +115,8 @@ public final class AuthClient {
 
     /** Deletes a role, but does not remove its name from users' role lists. */
     public Reply<String> removeRole(String name) throws EtcdException, InterruptedException {
-        return failover.execute(Request.of(Request.Method.DELETE, rolePath(name)), response -> removed(response, name));
-    }
-
-    private Reply<Put> putPassword(String name, String json) throws EtcdException, InterruptedException {
-        return failover.execute(put(userPath(name), json), response -> {
-            response.text();
-            return response.status() == CREATED ? Put.CREATED : Put.CHANGED;
-        });
+        return failover.execute(
+                Request.of(Request.Method.DELETE, rolePath(name)), response -> acknowledged(response, name));
     }
 
     private Reply<Boolean> switchTo(Request.Method method) throws EtcdException, InterruptedException {
@@ -139,7 +130,7 @@ public final class AuthClient {
         return Request.of(Request.Method.PUT, path).json(json);
     }
 
-    private static String removed(Response response, String name) throws java.io.IOException {
+    private static String acknowledged(Response response, String name) throws java.io.IOException {
         response.text();
         return name;
     }

@@ -16,12 +16,6 @@ import java.util.List;
  */
 public final class MembersClient {
 
-    public enum Removal {
-        REMOVED,
-        /** The member had been removed already. */
-        WAS_REMOVED
-    }
-
     private static final int GONE = 410;
 
     private final Failover failover;
@@ -56,15 +50,15 @@ public final class MembersClient {
     }
 
     /**
-     * Removes a member, which then exits.
+     * Removes a member, which then exits. Succeeds if the member had been removed already.
      *
      * @param id the member ID; rejected with HTTP status 404 if it never existed
      */
-    public Reply<Removal> remove(String id) throws EtcdException, InterruptedException {
+    public Reply<String> remove(String id) throws EtcdException, InterruptedException {
         return failover.execute(
                 Request.of(Request.Method.DELETE, "/v2/members/" + id), status -> status == GONE, response -> {
                     response.text();
-                    return response.isSuccess() ? Removal.REMOVED : Removal.WAS_REMOVED;
+                    return id;
                 });
     }
 }

@@ -7,7 +7,6 @@ import io.e3fx.client.FakeMember;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.auth.Permission.Access;
 import io.e3fx.client.auth.User;
-import io.e3fx.client.v2.AuthClient.Put;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +44,7 @@ class AuthClientTest {
     }
 
     @Test
-    void putUserReportsWhetherUserWasCreatedOrChanged() throws Exception {
+    void putUserAcceptsCreationAndChange() throws Exception {
         try (FakeMember member = new FakeMember((request, out) -> FakeMember.write(
                         out,
                         request.body().contains("new") ? 201 : 200,
@@ -53,8 +52,8 @@ class AuthClientTest {
                         "",
                         "{\"user\":\"ü n\",\"roles\":null}\n"));
                 V2Client client = Clients.client(member.endpoint())) {
-            assertThat(client.auth().putUser("ü n", "new").value()).isEqualTo(Put.CREATED);
-            assertThat(client.auth().putUser("ü n", "\"old\"").value()).isEqualTo(Put.CHANGED);
+            assertThat(client.auth().putUser("ü n", "new").value()).isEqualTo("ü n");
+            assertThat(client.auth().putUser("ü n", "\"old\"").value()).isEqualTo("ü n");
             assertThat(member.lines())
                     .containsOnly("PUT /v2/auth/users/%C3%BC%20n")
                     .hasSize(2);

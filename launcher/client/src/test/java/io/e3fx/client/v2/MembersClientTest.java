@@ -7,7 +7,6 @@ import io.e3fx.client.FakeMember;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.cluster.Member;
-import io.e3fx.client.v2.MembersClient.Removal;
 import io.e3fx.testkit.Untimed;
 import java.net.URI;
 import java.util.List;
@@ -46,11 +45,11 @@ class MembersClientTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"204,REMOVED", "410,WAS_REMOVED"})
-    void removeReportsWhetherMemberExisted(int status, Removal removal) throws Exception {
+    @CsvSource({"204", "410"})
+    void removeAcceptsMemberThatIsGone(int status) throws Exception {
         try (FakeMember member = noContent(status);
                 V2Client client = Clients.client(member.endpoint())) {
-            assertThat(client.membership().remove("ad").value()).isEqualTo(removal);
+            assertThat(client.membership().remove("ad").value()).isEqualTo("ad");
             assertThat(member.lines()).containsExactly("DELETE /v2/members/ad");
         }
     }

@@ -91,10 +91,6 @@ public final class OwnerPort implements AutoCloseable {
         this.link = new OwnerLink(socket.getLocalPort(), HexFormat.of().formatHex(random), true);
     }
 
-    public OwnerLink link() {
-        return link;
-    }
-
     public void open() throws IOException {
         AtomicFile.writeSecret(portFile, link.port() + " " + link.secret() + "\n");
         listener.start();

@@ -154,20 +154,20 @@ class OwnerPortTest {
 
     @Test
     void rejectsBrowsersBodiesOtherMethodsAndMissingToken() throws Exception {
-        String token = "Authorization: Bearer " + port.link().controlToken() + "\r\n";
+        String token = "Authorization: Bearer " + link().controlToken() + "\r\n";
 
         assertThat(post("/heal", "Origin: http://localhost\r\n")).startsWith("HTTP/1.1 403");
         assertThat(post("/heal", "Content-Length: 7\r\n\r\ncount=1")).contains("put the options in the query");
-        assertThat(raw(port.link().port(), "GET /heal HTTP/1.1\r\n" + token + "\r\n"))
+        assertThat(raw(link().port(), "GET /heal HTTP/1.1\r\n" + token + "\r\n"))
                 .startsWith("HTTP/1.1 405");
-        assertThat(raw(port.link().port(), "POST /heal HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 401");
+        assertThat(raw(link().port(), "POST /heal HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 401");
         assertThat(executed).isEmpty();
         assertThat(post("/heal", "Transfer-Encoding: chunked\r\n\r\n0\r\n")).startsWith("HTTP/1.1 200");
     }
 
     @Test
     void earlierReleaseFindsOwnerButCannotCommandIt() throws Exception {
-        OwnerLink link = port.link();
+        OwnerLink link = link();
 
         assertThat(raw(link.port(), link.secret() + " hello\n")).startsWith("ok ");
         assertThat(raw(link.port(), link.secret() + " down\n")).startsWith("error a newer release");
@@ -198,9 +198,9 @@ class OwnerPortTest {
 
     private String post(String target, String headers) throws Exception {
         return raw(
-                port.link().port(),
-                "POST " + target + " HTTP/1.1\r\nAuthorization: Bearer "
-                        + port.link().controlToken() + "\r\n" + headers + "\r\n");
+                link().port(),
+                "POST " + target + " HTTP/1.1\r\nAuthorization: Bearer " + link().controlToken() + "\r\n" + headers
+                        + "\r\n");
     }
 
     @Test
@@ -255,5 +255,9 @@ class OwnerPortTest {
             // The server closed the connection during the write.
             return "";
         }
+    }
+
+    private OwnerLink link() {
+        return OwnerLink.read(files.commandPortFile()).orElseThrow();
     }
 }

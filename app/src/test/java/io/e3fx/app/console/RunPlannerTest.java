@@ -13,6 +13,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.keyspace.request.ApiRequest;
+import io.e3fx.keyspace.run.LogFile;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.keyspace.undo.JournalHolder;
 import io.e3fx.keyspace.undo.JournalLimits;
@@ -55,7 +56,7 @@ class RunPlannerTest {
             new KubernetesGuard(Optional.empty(), () -> {}),
             new JournaledKeys(
                     session.keys(),
-                    new JournalHolder(limits, () -> {}),
+                    new JournalHolder(limits, LogFile::temporary, () -> {}),
                     limits,
                     kit.clock(),
                     _ -> {},

@@ -2,6 +2,7 @@ package io.e3fx.keyspace.undo;
 
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.keyspace.run.LogFile;
 import io.e3fx.keyspace.task.Job;
 
 /** Journals and undoes writes as the app does, for tests in other packages. */
@@ -13,7 +14,8 @@ public final class JournalDriver {
 
     public static JournaledKeys journaled(KeyAccess keys, Scheduler clock) {
         JournalLimits limits = JournalLimits.defaults();
-        return new JournaledKeys(keys, new JournalHolder(limits, () -> {}), limits, clock, _ -> {}, new OwnWrites());
+        return new JournaledKeys(
+                keys, new JournalHolder(limits, LogFile::temporary, () -> {}), limits, clock, _ -> {}, new OwnWrites());
     }
 
     public static Job undo(JournaledKeys keys) {

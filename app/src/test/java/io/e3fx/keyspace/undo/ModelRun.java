@@ -14,6 +14,7 @@ import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.run.LogFile;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
@@ -110,7 +111,7 @@ final class ModelRun {
         this.admin = new User(session, _ -> true);
         this.restricted =
                 new User(restrictedSession, key -> !key.startsWith(root + "/a/sub/") && !key.equals(root + "/c"));
-        this.keys = journaled(session, new JournalHolder(JournalLimits.defaults(), () -> {}));
+        this.keys = journaled(session, new JournalHolder(JournalLimits.defaults(), LogFile::temporary, () -> {}));
     }
 
     private static JournaledKeys journaled(KeyspaceSession of, JournalHolder journalHolder) {

@@ -5,7 +5,6 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Mutation.Group;
 import io.e3fx.client.kv.Stored;
@@ -36,32 +35,19 @@ import java.util.concurrent.CancellationException;
  * Applies the puts of a plan and then its deletes. Each key gets one group of writes: a put of the target and, for a
  * move, a delete of the source. Each write succeeds only if its key has not changed since the plan read it.
  */
-public final class PlanRun implements Job {
-    private final KeyValues keys;
-    private final Destination destination;
-    private final Plan plan;
-    private final OperationLimits limits;
-    private final InstantSource clock;
-
-    public PlanRun(Destination destination, Plan plan, OperationLimits limits, InstantSource clock) {
-        this.keys = destination.keys();
-        this.destination = destination;
-        this.plan = plan;
-        this.limits = limits;
-        this.clock = clock;
-    }
+public record PlanRun(Destination destination, Plan plan, OperationLimits limits, InstantSource clock) implements Job {
 
     @Override
     public TaskReport run(Monitor monitor) {
 
-        MutationTask task = new MutationTask(keys, monitor, limits.requestsInFlight());
+        MutationTask task = new MutationTask(destination.keys(), monitor, limits.requestsInFlight());
 
         if (plan.kind() == Plan.Kind.REPLACE && task.hasTransactions() && !plan.needsSeveralTransactions()) {
             putAllOrNone(task);
             return task.report();
         }
         if (task.hasTransactions()) {
-            LoggedRun.run(keys, destination.bulk(), task, run -> log(run, task));
+            LoggedRun.run(destination.keys(), destination.bulk(), task, run -> log(run, task));
             return task.report();
         }
         if (plan.hasTargets()) {

@@ -26,14 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds plans by comparing the wanted entries with the current entries of a keyspace. Never writes. Immutable.
  */
-public final class Planner {
-    private final Destination destination;
-    private final Consumer<ReadProgress> progress;
-
-    public Planner(Destination destination, Consumer<ReadProgress> progress) {
-        this.progress = progress;
-        this.destination = destination;
-    }
+public record Planner(Destination destination, Consumer<ReadProgress> progress) {
 
     /**
      * Whether the failure proves that the key or prefix does not exist. "Not found" proves nothing if the name contains

@@ -73,8 +73,8 @@ public final class LoggedRun {
         }
         RunLog log = RunLog.create(LogFile.temporary(), new TaskLabel(TaskLabel.Activity.WRITE, ""), "");
         try {
-            RunContext context =
-                    new RunContext(keys, bulk, InstantSource.fixed(Instant.EPOCH), RunContext.OwnRevisions.NONE);
+            RunContext context = new RunContext(
+                    keys, bulk, InstantSource.fixed(Instant.EPOCH), RunContext.OwnRevisions.NONE, (_, _, _) -> {});
             new LoggedRun(context, log, task).run(script);
         } finally {
             log.close();

@@ -15,7 +15,8 @@ import java.util.List;
  * @param keys writes to a v3 cluster
  * @param ownRevisions remembers what the passes of this tab have written
  */
-public record RunContext(KeyValues keys, BulkReads<?> bulk, InstantSource clock, OwnRevisions ownRevisions) {
+public record RunContext(
+        KeyValues keys, BulkReads<?> bulk, InstantSource clock, OwnRevisions ownRevisions, AppliedKeys appliedKeys) {
     /** Keys whose runs are kept for undo. */
     public interface Journaled {
         RunContext runContext();
@@ -29,9 +30,6 @@ public record RunContext(KeyValues keys, BulkReads<?> bulk, InstantSource clock,
 
         default void recordRevision(long revision, TaskLabel.Activity activity) {}
 
-        /** Records applied keys. Of a directory, {@code some} has only the first keys and the last. */
-        default void recordKeys(long revision, List<Key> some, int count) {}
-
         /** Records a lease that a write has granted for its TTL. */
         default void recordLease(long lease) {}
 
@@ -39,6 +37,12 @@ public record RunContext(KeyValues keys, BulkReads<?> bulk, InstantSource clock,
         default boolean isRestored(Stored current, Stored expected) {
             return false;
         }
+    }
+
+    @FunctionalInterface
+    public interface AppliedKeys {
+        /** Records applied keys. Of a directory, {@code some} has only the first keys and the last. */
+        void record(long revision, List<Key> some, int count);
     }
 
     Revisions revisions() {

@@ -147,7 +147,7 @@ public record Settlement(RunContext context, RunLog log) {
                 .filter(unit -> !unit.isDirectory())
                 .flatMap(unit -> unit.writes().stream().map(Write::key))
                 .toList();
-        context.ownRevisions().recordKeys(revision, written, written.size());
+        context.appliedKeys().record(revision, written, written.size());
         for (LogRecord.Directory directory : directories) {
             int[] steps =
                     directory.steps().filter(step -> !missing.contains(step)).toArray();
@@ -156,7 +156,7 @@ public record Settlement(RunContext context, RunLog log) {
                     .filter(index -> index < WrittenKeys.MAX_NAMED || index == steps.length - 1)
                     .mapToObj(index -> log.step(steps[index]).source())
                     .toList();
-            context.ownRevisions().recordKeys(revision, some, steps.length);
+            context.appliedKeys().record(revision, some, steps.length);
         }
     }
 }

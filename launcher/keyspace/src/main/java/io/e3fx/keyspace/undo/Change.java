@@ -105,8 +105,11 @@ public record Change(
 
     /** Creates the change for a raw request whose outcome is unknown. */
     static Change unknown(EventType type, Key key, Instant at) {
-        return new Change(
-                at, type, key, Optional.empty(), Optional.empty(), 0, Optional.of(UndoRejection.OUTCOME_UNKNOWN));
+        return withoutValues(type, key, at, 0, UndoRejection.OUTCOME_UNKNOWN);
+    }
+
+    static Change withoutValues(EventType type, Key key, Instant at, long revision, UndoRejection reason) {
+        return new Change(at, type, key, Optional.empty(), Optional.empty(), revision, Optional.of(reason));
     }
 
     /**

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
@@ -99,9 +100,7 @@ record HeldEntry(long number, TaskLabel label, PVector<JournalEntry.Item> items,
 
     @Override
     public List<Key> corruptKeys(Direction direction) {
-        return items.stream()
-                .filter(item -> isPending(item, direction))
-                .map(Item::change)
+        return pending(direction)
                 .filter(change -> change.target(direction)
                         .flatMap(Stored::value)
                         .filter(LostBytes::areIn)
@@ -113,29 +112,22 @@ record HeldEntry(long number, TaskLabel label, PVector<JournalEntry.Item> items,
 
     @Override
     public List<Key> firstKeys(Direction direction) {
-        return items.stream()
-                .filter(item ->
-                        isPending(item, direction) && item.change().rejection().isEmpty())
-                .map(item -> item.change().key())
+        return pending(direction)
+                .filter(change -> change.rejection().isEmpty())
+                .map(Change::key)
                 .distinct()
                 .toList();
     }
 
     @Override
     public boolean onlyDeletes(Direction direction) {
-        return items.stream()
-                .filter(item -> isPending(item, direction))
-                .allMatch(item -> item.change().target(direction).isEmpty());
+        return pending(direction).allMatch(change -> change.target(direction).isEmpty());
     }
 
     @Override
     public Growth growth(Direction direction) {
         StoredSize size = new StoredSize();
-        for (Item item : items) {
-            if (isPending(item, direction)) {
-                size.addChange(item.change().key(), item.change().target(direction));
-            }
-        }
+        pending(direction).forEach(change -> size.addChange(change.key(), change.target(direction)));
         return size.growth();
     }
 
@@ -167,6 +159,10 @@ record HeldEntry(long number, TaskLabel label, PVector<JournalEntry.Item> items,
                     .add(item);
         }
         return groups.values();
+    }
+
+    private Stream<Change> pending(Direction direction) {
+        return items.stream().filter(item -> isPending(item, direction)).map(Item::change);
     }
 
     private static boolean isPending(Item item, Direction direction) {

@@ -1,11 +1,13 @@
 package io.e3fx.keyspace.undo;
 
 import io.e3fx.client.kv.Stored;
+import io.e3fx.keyspace.disk.LazyList;
 import io.e3fx.keyspace.run.Pass;
 import io.e3fx.keyspace.run.RunLog;
 import io.e3fx.keyspace.run.RunSummary;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.v2.NodeVersion;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.pcollections.HashTreePMap;
@@ -114,14 +116,7 @@ public final class Journal {
 
     private PVector<JournalEntry> entriesWith(JournalEntry entry) {
         int position = position(entry.number());
-        if (position >= 0) {
-            return entries.with(position, entry);
-        }
-        int at = entries.size();
-        while (at > 0 && entries.get(at - 1).number() > entry.number()) {
-            at--;
-        }
-        return entries.plus(at, entry);
+        return position >= 0 ? entries.with(position, entry) : entries.plus(-position - 1, entry);
     }
 
     /** Returns the entries whose keys are on disk, oldest first. */
@@ -230,22 +225,9 @@ public final class Journal {
         return node.isPresent() ? versions.minus(NodeVersion.of(node.get())) : versions;
     }
 
-    /** Returns the position of the entry with this number, or -1 if there is none. The entries are sorted by number. */
+    /** Returns the position of the entry with this number, or {@code -(insertion point) - 1}. Entries are sorted. */
     private int position(long number) {
-        int low = 0;
-        int high = entries.size() - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            long found = entries.get(middle).number();
-            if (found == number) {
-                return middle;
-            }
-            if (found < number) {
-                low = middle + 1;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return -1;
+        return Collections.binarySearch(
+                new LazyList<>(entries.size(), i -> entries.get(i).number()), number);
     }
 }

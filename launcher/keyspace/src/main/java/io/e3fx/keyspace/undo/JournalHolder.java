@@ -28,11 +28,6 @@ public final class JournalHolder {
     private volatile Journal journal;
     private volatile boolean isClosing;
 
-    /** Starts a journal that does not outlive the process. */
-    public JournalHolder(JournalLimits limits, Runnable onChange) {
-        this(limits, LogFile::temporary, onChange);
-    }
-
     /**
      * Starts with an empty journal.
      *

@@ -10,7 +10,6 @@ import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Revisions.Changes;
-import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
@@ -210,27 +209,7 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
 
     @Override
     public RunContext runContext() {
-        return new RunContext(keys, keys.inBulk(), clock, new RunContext.OwnRevisions() {
-            @Override
-            public void recordRevision(long revision, TaskLabel.Activity activity) {
-                ownWrites.recordRevision(revision, activity);
-            }
-
-            @Override
-            public void recordKeys(long revision, List<Key> some, int count) {
-                wrote(revision, some, count);
-            }
-
-            @Override
-            public void recordLease(long lease) {
-                ownWrites.recordLease(lease);
-            }
-
-            @Override
-            public boolean isRestored(Stored current, Stored expected) {
-                return ownWrites.isRestored(current, expected);
-            }
-        });
+        return new RunContext(keys, keys.inBulk(), clock, ownWrites, this::wrote);
     }
 
     @Override
@@ -351,14 +330,8 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
             case Changes.Complete(List<WriteEvent> events) ->
                 events.stream().map(event -> Change.of(event, now)).toList();
             case Changes.Incomplete(EventType type, Key key, boolean isTooLarge) ->
-                List.of(new Change(
-                        now,
-                        type,
-                        key,
-                        Optional.empty(),
-                        Optional.empty(),
-                        revision,
-                        Optional.of(isTooLarge ? UndoRejection.TOO_LARGE : UndoRejection.UNREAD)));
+                List.of(Change.withoutValues(
+                        type, key, now, revision, isTooLarge ? UndoRejection.TOO_LARGE : UndoRejection.UNREAD));
         };
     }
 

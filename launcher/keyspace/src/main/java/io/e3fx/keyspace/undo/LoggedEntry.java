@@ -2,6 +2,7 @@ package io.e3fx.keyspace.undo;
 
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.EventType;
+import io.e3fx.keyspace.disk.LazyList;
 import io.e3fx.keyspace.run.RunLog;
 import io.e3fx.keyspace.run.RunSummary;
 import io.e3fx.keyspace.run.RunSummary.Phase;
@@ -12,7 +13,6 @@ import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import java.time.Instant;
-import java.util.AbstractList;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,17 +32,7 @@ public record LoggedEntry(long number, RunLog log, RunSummary summary) implement
     public List<Item> items() {
         int width = summary.editsPerStep();
         int size = width * summary.count(_ -> true);
-        return new AbstractList<>() {
-            @Override
-            public Item get(int index) {
-                return item(index / width, index % width);
-            }
-
-            @Override
-            public int size() {
-                return size;
-            }
-        };
+        return new LazyList<>(size, index -> item(index / width, index % width));
     }
 
     private Item item(int step, int position) {

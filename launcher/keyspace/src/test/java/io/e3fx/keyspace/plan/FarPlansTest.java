@@ -8,6 +8,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.run.LogFile;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.ReadProgress;
@@ -96,7 +97,7 @@ class FarPlansTest {
         List<Write> deletes = directories.stream()
                 .<Write>map(directory -> directory.deleteAll(revision))
                 .toList();
-        JournalHolder journal = new JournalHolder(JournalLimits.defaults(), () -> {});
+        JournalHolder journal = new JournalHolder(JournalLimits.defaults(), LogFile::temporary, () -> {});
         JournaledKeys journaled = new JournaledKeys(
                         keys, journal, JournalLimits.defaults(), kit.clock(), _ -> {}, new OwnWrites())
                 .asOneEntry(new TaskLabel(TaskLabel.Activity.DELETE, "/s"));

@@ -28,6 +28,7 @@ import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.keyspace.request.ApiRequest;
+import io.e3fx.keyspace.run.LogFile;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -60,7 +61,7 @@ class JournaledKeysTest {
 
     private final KitKeys cluster = new KitKeys(kit, ApiVersion.V3);
     private final List<WriteEvent> silentEvents = new ArrayList<>();
-    private final JournalHolder journalHolder = new JournalHolder(LIMITS, () -> {});
+    private final JournalHolder journalHolder = new JournalHolder(LIMITS, LogFile::temporary, () -> {});
     private final OwnWrites own = new OwnWrites(3);
     private final VirtualScheduler clock = kit.clock();
     private final JournaledKeys keys = new JournaledKeys(cluster, journalHolder, LIMITS, clock, silentEvents::add, own);

@@ -1,5 +1,9 @@
 package io.e3fx.app.page;
 
+import io.e3fx.app.ui.SavePrompt;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.files.SaveTarget;
+import java.nio.file.Path;
 import javafx.beans.value.ObservableValue;
 import javafx.stage.Window;
 
@@ -20,6 +24,16 @@ public interface WindowHost {
 
     /** Shows a warning with a button. */
     void warn(String message, String action, Runnable run);
+
+    /** Reports a saved file. The message is a warning if the file did not get the name that the user chose. */
+    default void reportSaved(SaveTarget target, Path saved, String message, Texts texts) {
+        String renamed = SavePrompt.renamed(target, saved, texts);
+        if (renamed.isEmpty()) {
+            toast(message);
+        } else {
+            warn(texts.join(renamed, message));
+        }
+    }
 
     /** Copies text to the clipboard and notifies the user. */
     void copy(String text, String what);

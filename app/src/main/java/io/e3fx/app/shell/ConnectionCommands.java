@@ -317,11 +317,7 @@ final class ConnectionCommands implements WelcomePage.Connecting {
     private Runnable write(SaveTarget target, String json) {
         try {
             Path file = target.write(path -> AtomicFile.sync(Files.writeString(path, json)));
-            String done = text("connections.given", file);
-            String renamed = SavePrompt.renamed(target, file, context.texts());
-            return renamed.isEmpty()
-                    ? () -> host.toast(done)
-                    : () -> host.warn(context.texts().join(renamed, done));
+            return () -> host.reportSaved(target, file, text("connections.given", file), context.texts());
         } catch (IOException failure) {
             ShownErrors.logCause(failure);
             return () -> host.warn(text("connections.notGiven", target.path(), String.valueOf(failure.getMessage())));

@@ -40,6 +40,14 @@ public final class SavePrompt implements AutoCloseable {
         this.background = background;
     }
 
+    /** Gives a dialog's path field its Choose button, and returns the prompt, which closes with the dialog. */
+    public static SavePrompt attach(RequestDialog dialog, PathField field, Texts texts, Background background) {
+        SavePrompt prompt = new SavePrompt(dialog::window, texts, background);
+        field.addChooser("connect.choose", () -> prompt.choose(field));
+        dialog.onClosed(prompt::close);
+        return prompt;
+    }
+
     /** Shows the system's Save dialog. That dialog asks about an existing file, so {@link #confirm} does not ask again. */
     public void choose(FileChooser chooser, Consumer<Path> selected) {
         File file = chooser.showSaveDialog(owner.get());
@@ -53,7 +61,7 @@ public final class SavePrompt implements AutoCloseable {
     }
 
     /** Shows the system's Save dialog, and puts the selected path in the field. */
-    public void choose(PathField field) {
+    private void choose(PathField field) {
         FileChooser chooser = field.path()
                 .map(Path::getParent)
                 .map(Path::toFile)

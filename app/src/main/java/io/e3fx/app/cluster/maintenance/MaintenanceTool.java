@@ -260,14 +260,12 @@ public final class MaintenanceTool {
                 .orElseGet(() -> page.host().title(page.cluster()));
         LocalDateTime now = LocalDateTime.ofInstant(page.context().clock().instant(), ZoneId.systemDefault());
         PathField file = new PathField("maintenance-typed", ui.texts());
-        SavePrompt prompt = new SavePrompt(
-                () -> file.getScene().getWindow(), ui.texts(), page.context().background());
+        SavePrompt prompt = SavePrompt.attach(form, file, ui.texts(), page.context().background());
         file.textField().setText(new File(System.getProperty("user.home"), snapshotName(cluster, now)).getPath());
-        file.addChooser("connect.choose", () -> prompt.choose(file));
         form.input(ui.text("SNAPSHOT.field"), file)
                 .focusing(file.textField())
                 .require(file.textField(), () -> file.path().isPresent(), ui.text("SNAPSHOT.wrong"))
-                .onClosed(prompt::close);
+                ;
         CheckBox withV2 = ui.checkBox("withV2", false);
         if (local.isPresent()) {
             Label omits = Nodes.paragraph(ui.text("SNAPSHOT.omitsLocal"), "dialog-sentence");

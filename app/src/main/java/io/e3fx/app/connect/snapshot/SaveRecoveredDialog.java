@@ -50,8 +50,7 @@ final class SaveRecoveredDialog extends RequestDialog {
         this.texts = texts;
         this.saved = saved;
         path = new PathField("recovered-path", texts);
-        prompt = new SavePrompt(() -> path.getScene().getWindow(), texts, background);
-        path.addChooser("connect.choose", () -> prompt.choose(path));
+        prompt = SavePrompt.attach(this, path, texts, background);
         path.textField()
                 .setText(new File(System.getProperty("user.home"), "recovered-" + snapshot.revision() + ".db")
                         .getPath());
@@ -66,7 +65,6 @@ final class SaveRecoveredDialog extends RequestDialog {
                 field(texts.get("recovered.save.path"), path),
                 saving.bar());
         widen();
-        onClosed(prompt::close);
         onClosed(saving::cancel);
     }
 

@@ -80,8 +80,7 @@ final class ExportDialog extends RequestDialog {
             preview.setPrefRowCount(selected == FileFormat.KUBERNETES ? 7 : 10);
         });
         destination = new PathField("export-place", texts);
-        prompt = new SavePrompt(() -> destination.getScene().getWindow(), texts, context.background());
-        destination.addChooser("connect.choose", () -> prompt.choose(destination));
+        prompt = SavePrompt.attach(this, destination, texts, context.background());
         summary.setWrapText(true);
         losses = new LossesView(texts);
 
@@ -99,7 +98,6 @@ final class ExportDialog extends RequestDialog {
                 ui.field("beginning", preview, "code-input"));
         ui.id("copy", addButton(ui.text("copy"), this::copy)).disableProperty().bind(action().disableProperty());
         onClosed(model::close);
-        onClosed(prompt::close);
         scope().add(format.valueProperty().subscribe(this::suggestPath));
         scope().add(destination.textField().textProperty().subscribe((_, _) -> followExtension()));
         scope().add(model.stateProperty().subscribe(state -> show(state)));
@@ -165,12 +163,7 @@ final class ExportDialog extends RequestDialog {
                 if (last instanceof State.ObjectsReady ready) {
                     showNextSteps(ready.report(), file);
                 }
-                String renamed = SavePrompt.renamed(target, file, texts);
-                if (renamed.isEmpty()) {
-                    host.toast(texts.get("export.done", file));
-                } else {
-                    host.warn(texts.join(renamed, texts.get("export.done", file)));
-                }
+                host.reportSaved(target, file, texts.get("export.done", file), texts);
             }
             case Written.Failed(String details) -> showError(texts.get("export.failed", details));
         }
@@ -229,11 +222,8 @@ final class ExportDialog extends RequestDialog {
 
     private void show(State state) {
         action().setDisable(true);
-        format.setDisable(state instanceof State.Writing);
-        names.setDisable(state instanceof State.Writing);
-        lists.setDisable(state instanceof State.Writing);
-        destination.setDisable(state instanceof State.Writing);
-        objects.setDisable(state instanceof State.Writing);
+        List.of(format, names, lists, destination, objects)
+                .forEach(input -> input.setDisable(state instanceof State.Writing));
         switch (state) {
             case State.Reading(int count, long total) -> {
                 losses.show(Losses.NONE);

@@ -342,26 +342,17 @@ public final class ExportViewModel implements AutoCloseable {
         });
     }
 
+    /** Closes the export in the background, because freeing a large temporary file is slow. */
     private void dropExport() {
         work.cancel();
-        export.ifPresent(prepared -> release(prepared::close));
+        export.ifPresent(prepared -> background.execute(prepared::close));
         export = Optional.empty();
-    }
-
-    /** Runs {@code close} in the background, because freeing a large temporary file is slow. */
-    private void release(Runnable close) {
-        background.run(
-                () -> {
-                    close.run();
-                    return true;
-                },
-                _ -> {});
     }
 
     @Override
     public void close() {
         dropExport();
-        source.ifPresent(all -> release(all::close));
+        source.ifPresent(all -> background.execute(all::close));
         source = Optional.empty();
         isRead = false;
     }

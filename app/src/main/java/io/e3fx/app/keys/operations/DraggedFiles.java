@@ -43,14 +43,14 @@ final class DraggedFiles implements AutoCloseable {
                 return Optional.empty();
             } catch (IOException e) {
                 // Delete what was written, so that the receiving program does not get an incomplete set of files.
-                var _ = delete();
+                delete();
                 return Optional.of(e);
             }
         }
 
-        synchronized boolean delete() {
+        synchronized void delete() {
             isDeleted = true;
-            return DraggedFiles.delete(folder);
+            DraggedFiles.delete(folder);
         }
     }
 
@@ -121,7 +121,7 @@ final class DraggedFiles implements AutoCloseable {
     void release(boolean areUnused) {
         if (current.isPresent() && isWritten) {
             if (areUnused) {
-                background.run(current.get()::delete, _ -> {});
+                background.execute(current.get()::delete);
             } else {
                 delivered.add(current.get().folder);
             }
@@ -135,17 +135,15 @@ final class DraggedFiles implements AutoCloseable {
         reading.unsubscribe();
         release(true);
         for (TemporaryPath folder : delivered) {
-            background.run(() -> delete(folder), _ -> {});
+            background.execute(() -> delete(folder));
         }
     }
 
-    private static boolean delete(TemporaryPath folder) {
+    private static void delete(TemporaryPath folder) {
         try {
             folder.close();
-            return true;
         } catch (IOException _) {
             // The next start of the app deletes the files.
-            return false;
         }
     }
 }

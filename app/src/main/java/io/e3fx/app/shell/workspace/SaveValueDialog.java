@@ -33,16 +33,13 @@ final class SaveValueDialog extends RequestDialog {
         this.value = value;
         texts = page.context().texts();
         path = new PathField("value-file", texts);
-        prompt = new SavePrompt(
-                () -> path.getScene().getWindow(), texts, page.context().background());
-        path.addChooser("connect.choose", () -> prompt.choose(path));
+        prompt = SavePrompt.attach(this, path, texts, page.context().background());
         path.textField().setText(new File(page.host().recentExports().get().folder(), fileName(key)).getPath());
         append(paths(List.of(key.path()), texts), field(texts.get("saveValue.path"), path));
         if (page.cluster().editor().draftKeys().contains(key.path())) {
             append(message(texts.get("saveValue.draft", Texts.number(key.modRevision()))));
         }
         widen();
-        onClosed(prompt::close);
     }
 
     /** Other clients choose the key's name, so it must not become a path or a hidden file such as {@code .profile}. */
@@ -90,12 +87,6 @@ final class SaveValueDialog extends RequestDialog {
 
     private void finish(SaveTarget target, Path saved) {
         close();
-        String done = texts.get("saveValue.done", saved);
-        String renamed = SavePrompt.renamed(target, saved, texts);
-        if (renamed.isEmpty()) {
-            page.host().toast(done);
-        } else {
-            page.host().warn(texts.join(renamed, done));
-        }
+        page.host().reportSaved(target, saved, texts.get("saveValue.done", saved), texts);
     }
 }

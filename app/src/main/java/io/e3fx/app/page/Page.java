@@ -64,12 +64,11 @@ public record Page(
     private void findSelected(TreePath path, Consumer<Optional<KeyNode>> done) {
         KeyAccess keys = cluster.source().keys();
         EditState state = cluster.editor().stateProperty().get();
-        Consumer<EtcdException> failed = failure -> host.warn(describe(failure));
         if (cluster.keys().selection().isInTable()) {
-            var _ = context.background().request(() -> keys.findInTree(path), done, failed);
+            var _ = context.background().request(() -> keys.findInTree(path), done, this::warn);
         } else if (state.typed().isPresent() && cluster.statusProperty().get().isConnected()) {
             // The editor may not know the stored value under a draft that was just restored, or is being saved.
-            var _ = context.background().request(() -> keys.getAt(path), done, failed);
+            var _ = context.background().request(() -> keys.getAt(path), done, this::warn);
         } else {
             done.accept(state.latest());
         }
@@ -98,5 +97,10 @@ public record Page(
     /** Returns a message that tells the user what failed, why, and what to do. */
     public String describe(EtcdException failure) {
         return context.failureMessages().apply(failure);
+    }
+
+    /** Shows a failure as a warning toast. */
+    public void warn(EtcdException failure) {
+        host.warn(describe(failure));
     }
 }

@@ -132,6 +132,17 @@ public final class Texts implements Messages {
         return parts.filter(message -> !message.isEmpty()).collect(Collectors.joining(get("sentences.between")));
     }
 
+    /** Returns the message about a count, or an empty text if there is nothing to count. */
+    public String ifAny(String name, long count) {
+        return count == 0 ? "" : get(name, count);
+    }
+
+    /** Lists the first items, and says how many more there are. */
+    public String abridge(List<?> items, int maxNamed) {
+        String first = items.stream().limit(maxNamed).map(Object::toString).collect(Collectors.joining(", "));
+        return items.size() > maxNamed ? first + " " + get("transfer.more", items.size() - maxNamed) : first;
+    }
+
     /** Formats an integer for the system locale, as {@link #get} does: {@code 1,204}. */
     public static String number(long number) {
         return NumberFormat.getIntegerInstance(Locale.getDefault(Locale.Category.FORMAT))

@@ -5,7 +5,7 @@ import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.Revocation.State;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Impact;
-import io.e3fx.client.EtcdException;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
@@ -18,18 +18,16 @@ record RevokeDialog(Page page, LeasesViewModel model) {
     /** Reads the keys of the leases, and then asks. */
     void start(List<Long> ids) {
         if (page.safeguard().mayWrite()) {
-            model.readToRevoke(ids, read -> ask(ids.size(), read), this::warn);
+            model.readToRevoke(ids, read -> ask(ids.size(), read), page::warn);
         }
     }
 
     private void ask(int selectedCount, ClusterLeases.Listed read) {
         int denied = read.denied().size();
         int gone = selectedCount - read.leases().size() - denied;
-        String omitted = page.context()
-                .texts()
-                .join(
-                        gone > 0 ? page.text("revoke.omitted.gone", gone) : "",
-                        denied > 0 ? page.text("revoke.omitted.denied", denied) : "");
+        Texts texts = page.context().texts();
+        String omitted =
+                texts.join(texts.ifAny("revoke.omitted.gone", gone), texts.ifAny("revoke.omitted.denied", denied));
         if (read.leases().isEmpty()) {
             page.host().warn(omitted);
         } else {
@@ -58,7 +56,7 @@ record RevokeDialog(Page page, LeasesViewModel model) {
         form.writing(page.gate(), keyCount > 1 || leases.size() > 1 ? Impact.BULK : Impact.ONE_KEY)
                 .confirm(() -> page.safeguard()
                         .beforeChanging(
-                                paths, () -> model.revoke(leases, page.context().texts(), this::report, this::warn)));
+                                paths, () -> model.revoke(leases, page.context().texts(), this::report, page::warn)));
     }
 
     private void report(RevokeReport report) {
@@ -74,9 +72,5 @@ record RevokeDialog(Page page, LeasesViewModel model) {
         if (!changed.isEmpty()) {
             ask(changed, page.text("revoke.changed", changed.size()));
         }
-    }
-
-    private void warn(EtcdException failure) {
-        page.host().warn(page.describe(failure));
     }
 }

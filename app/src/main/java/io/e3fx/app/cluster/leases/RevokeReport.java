@@ -11,7 +11,6 @@ import io.e3fx.client.lease.Lease;
 import io.e3fx.keyspace.task.WrittenKeys;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says what a revoke has done to each of its leases. Immutable. */
@@ -30,9 +29,7 @@ record RevokeReport(List<Revocation> revocations, Texts texts) {
     }
 
     private static String ids(List<Lease> leases, int maxNamed, Texts texts) {
-        String first = leases.stream().limit(maxNamed).map(Lease::hexId).collect(Collectors.joining(", "));
-        int more = leases.size() - maxNamed;
-        return more > 0 ? first + " " + texts.get("transfer.more", more) : first;
+        return texts.abridge(leases.stream().map(Lease::hexId).toList(), maxNamed);
     }
 
     List<Lease> leases(State... states) {

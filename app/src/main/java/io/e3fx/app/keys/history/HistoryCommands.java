@@ -22,7 +22,6 @@ public final class HistoryCommands {
     private final Page page;
     private final ShownCluster cluster;
     private final OperationCommands operations;
-    private final JournaledKeys access;
 
     private final TimeTravelViewModel travel;
 
@@ -31,11 +30,10 @@ public final class HistoryCommands {
      *
      * @param access records each restore in the journal
      */
-    public HistoryCommands(Page page, OperationCommands operations, JournaledKeys access) {
+    public HistoryCommands(Page page, OperationCommands operations) {
         this.page = page;
         this.cluster = page.cluster();
         this.operations = operations;
-        this.access = access;
         travel = new TimeTravelViewModel(page);
     }
 
@@ -101,7 +99,7 @@ public final class HistoryCommands {
     }
 
     private void showVersions(TreePath key, long revision) {
-        JournaledKeys keys = access.asOneEntry(new TaskLabel(Activity.RESTORE, key.toString()));
+        JournaledKeys keys = operations.newEntry(Activity.RESTORE, key.toString());
         new HistoryDialog(page, key, revision, this::travelTo, keys, () -> {
                     cluster.readLive();
                     operations.done(page.text("history.done", key), keys.entryNumber());

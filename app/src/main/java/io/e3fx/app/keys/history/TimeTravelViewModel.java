@@ -175,7 +175,7 @@ final class TimeTravelViewModel {
                     opened.run();
                 },
                 failure -> {
-                    page.host().warn(page.context().failureMessages().apply(failure));
+                    page.warn(failure);
                     revision = shownRevision();
                     poll();
                 });

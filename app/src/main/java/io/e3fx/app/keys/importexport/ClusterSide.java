@@ -5,6 +5,7 @@ import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.operations.Preview;
 import io.e3fx.app.keys.operations.PreviewDialog;
 import io.e3fx.app.page.Link;
+import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeySource;
@@ -49,21 +50,16 @@ final class ClusterSide implements ComparisonSide {
     private boolean targetFollowsSource;
 
     /** Creates the side. {@code compareFile} opens the comparison of a file with the directory that it is given. */
-    ClusterSide(
-            ShownCluster currentCluster,
-            Link.Compare initial,
-            PageHost host,
-            Texts texts,
-            Consumer<String> compareFile) {
+    ClusterSide(Page page, Link.Compare initial, Consumer<String> compareFile) {
         this.compareFile = compareFile;
-        Controls ui = new Controls(texts, "compare.with");
+        Controls ui = page.controls("compare.with");
         swap = ui.button("swap", () -> {});
         swap.setId("compare-swap");
         file = ui.button("file", () -> {});
         initialTarget = initial.targetDirectory();
-        this.currentCluster = currentCluster;
-        this.host = host;
-        this.texts = texts;
+        currentCluster = page.cluster();
+        host = page.host();
+        texts = page.context().texts();
         cluster.setId("compare-cluster");
         cluster.getItems().setAll(host.clusters());
         cluster.setConverter(Controls.converter(this::title));

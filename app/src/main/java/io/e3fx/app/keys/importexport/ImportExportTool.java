@@ -69,7 +69,6 @@ public final class ImportExportTool implements Tool {
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        page.scope().add(operations::close);
         panes.onLink(Link.Restore.class, link -> {
             panes.showKeys();
             restore(link.snapshot(), link.paths());
@@ -150,7 +149,7 @@ public final class ImportExportTool implements Tool {
             if (failure instanceof TooLargeException) {
                 offerExport(page.text("export.copy.tooLong", limit), scope);
             } else {
-                page.host().warn(page.describe(failure));
+                page.warn(failure);
             }
         });
     }
@@ -272,8 +271,7 @@ public final class ImportExportTool implements Tool {
 
     private DifferencesDialog compare(Link.Compare sides) {
         return show(
-                new ClusterSide(
-                        page.cluster(), sides, page.host(), page.context().texts(), this::compareFile),
+                new ClusterSide(page, sides, this::compareFile),
                 Scope.BOTH,
                 Activity.COMPARE);
     }

@@ -109,7 +109,7 @@ final class RestoreSide implements ComparisonSide {
 
     @Override
     public String subject(String directory) {
-        return paths.getFirst() + (paths.size() == 1 ? "" : ", \u2026");
+        return KeyScope.subject(paths.getFirst(), paths.size());
     }
 
     @Override

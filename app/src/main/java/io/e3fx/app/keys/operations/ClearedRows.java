@@ -2,24 +2,15 @@ package io.e3fx.app.keys.operations;
 
 import java.util.BitSet;
 import java.util.function.Consumer;
-import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleObjectProperty;
 
-/** The rows of a preview whose check boxes the user has cleared. Confined to the FX thread. */
-public final class ClearedRows {
-    private final ReadOnlyObjectWrapper<BitSet> rows = new ReadOnlyObjectWrapper<>(new BitSet());
-
-    /** Each change gives a new set. Do not modify it. */
-    public ReadOnlyObjectProperty<BitSet> rowsProperty() {
-        return rows.getReadOnlyProperty();
-    }
-
-    public BitSet get() {
-        return rows.get();
-    }
-
-    public void set(BitSet cleared) {
-        rows.set(cleared);
+/**
+ * The rows of a preview whose check boxes the user has cleared. Each change gives a new set, which must not be
+ * modified. Confined to the FX thread.
+ */
+public final class ClearedRows extends SimpleObjectProperty<BitSet> {
+    public ClearedRows() {
+        super(new BitSet());
     }
 
     public void toggle(int row) {
@@ -33,6 +24,6 @@ public final class ClearedRows {
     private void change(Consumer<BitSet> change) {
         BitSet next = (BitSet) get().clone();
         change.accept(next);
-        rows.set(next);
+        set(next);
     }
 }

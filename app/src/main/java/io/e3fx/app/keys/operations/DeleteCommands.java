@@ -1,7 +1,6 @@
 package io.e3fx.app.keys.operations;
 
 import io.e3fx.app.page.Page;
-import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.SelectedKeys;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.ui.Latest;
@@ -26,18 +25,14 @@ import java.util.function.Function;
 public final class DeleteCommands {
     private final Page page;
     private final ShownCluster cluster;
-    private final PageContext context;
-    private final JournaledKeys access;
     private final OperationCommands operations;
     private final Latest deleteReads;
 
-    DeleteCommands(Page page, JournaledKeys access, OperationCommands operations) {
+    DeleteCommands(Page page, OperationCommands operations) {
         this.page = page;
-        this.access = access;
         this.operations = operations;
         cluster = page.cluster();
-        context = page.context();
-        deleteReads = new Latest(context.background());
+        deleteReads = new Latest(page.context().background());
         page.scope().add(deleteReads::cancel);
     }
 
@@ -53,7 +48,7 @@ public final class DeleteCommands {
         if (loaded.isPresent()) {
             ask(loaded.get());
         } else {
-            deleteReads.run(() -> CurrentNodes.read(access, paths), reads -> deleteReadable(reads, shown));
+            deleteReads.run(() -> CurrentNodes.read(cluster.access(), paths), reads -> deleteReadable(reads, shown));
         }
     }
 
@@ -73,7 +68,7 @@ public final class DeleteCommands {
                     .warn(page.text(
                             "delete.skipped",
                             reads.failures().size(),
-                            context.failureMessages().apply(reads.failures().getFirst())));
+                            page.describe(reads.failures().getFirst())));
         }
         if (!reads.nodes().isEmpty()) {
             confirm(reads.nodes(), shown);
@@ -85,14 +80,13 @@ public final class DeleteCommands {
         if (!page.safeguard().mayWrite()) {
             return;
         }
-        JournaledKeys keys = access.asOneEntry(
-                new TaskLabel(Activity.WRITE, nodes.getFirst().path().toString()));
+        JournaledKeys keys =
+                operations.newEntry(Activity.WRITE, nodes.getFirst().path().toString());
         DeleteDialog dialog =
-                new DeleteDialog(page.host().window(), nodes, shown, keys, context, new DeleteDialog.Actions() {
+                new DeleteDialog(page.host().window(), nodes, shown, keys, page.context(), new DeleteDialog.Actions() {
                     @Override
                     public void deleted(KeyNode key) {
-                        operations.done(
-                                context.texts().get("delete.done", key.path().toString()), keys.entryNumber());
+                        operations.done(page.text("delete.done", key.path().toString()), keys.entryNumber());
                     }
 
                     @Override
@@ -112,11 +106,11 @@ public final class DeleteCommands {
 
                     @Override
                     public void deleteAll(Plan plan, boolean isUnguarded) {
-                        TreePath first = nodes.getFirst().path();
                         Function<KeyAccess, Job> work = operations.applying(plan, /* ignoresQuota= */ false);
                         Runnable delete = () -> operations.run(
                                 new TaskLabel(
-                                        Activity.DELETE, nodes.size() == 1 ? first.toString() : first + ", \u2026"),
+                                        Activity.DELETE,
+                                        KeyScope.subject(nodes.getFirst().path(), nodes.size())),
                                 plan.tally(),
                                 task -> work.apply(isUnguarded ? task.withUnguardedDeletes() : task),
                                 () -> {});

@@ -38,8 +38,8 @@ import io.e3fx.keyspace.tree.ShownRevisions;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
@@ -293,22 +293,20 @@ final class DeleteDialog extends RequestDialog {
             }
             cleared.select(modified, false);
             char separator = nodes.getFirst().path().separator();
+            IntFunction<String> name = row -> keys.get(row).toString(separator);
             PagedList<KeyCheckList.Line> lines = new PagedList<>(
                     context.background(),
                     keys.size(),
-                    i -> KeyCheckList.Line.of(
-                            i,
-                            keys.size(),
-                            row -> keys.get(row).toString(separator),
-                            modified.get(i) ? KeyLines.modified(singles.get(i), context.texts()) : "",
-                            modified.get(i) ? Icon.WARNING : Icon.KEY,
-                            OptionalInt.of(i)));
+                    i -> new KeyCheckList.Line(
+                            name.apply(i),
+                            KeyLines.shortened(i, keys.size(), name),
+                            modified.get(i) ? KeyLines.modified(singles.get(i), context.texts()) : ""));
             List<Node> parts = content().getChildren();
-            parts.add(parts.indexOf(message), new KeyCheckList("delete", lines, cleared, context.texts()));
+            parts.add(parts.indexOf(message), new KeyCheckList(lines, cleared, context.texts()));
         }
         Nodes.show(oneTransactionOffer, preview.isLarge());
         scope().add(oneTransaction.selectedProperty().subscribe((_, _) -> message.setText(description.get())));
-        scope().add(cleared.rowsProperty().subscribe(rows -> {
+        scope().add(cleared.subscribe(rows -> {
             plan = preview.planWithout(rows);
             oneTransaction.setDisable(!canBeAtomic());
             oneTransaction.setSelected(oneTransaction.isSelected() && canBeAtomic());

@@ -6,8 +6,6 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.function.IntFunction;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
@@ -15,15 +13,10 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 
-/** Lists any number of keys of a preview. A click on a check box, or Space, clears a key or selects it again. */
+/** Lists any number of keys of a delete. A click on a check box, or Space, clears a key or selects it again. */
 final class KeyCheckList extends ListView<Integer> {
-    /** A line of the list. It has a check box if it has a row number in {@link ClearedRows}. */
-    record Line(String key, String shortKey, String note, Icon icon, OptionalInt row) {
-        /** Creates the line for one of {@code size} keys. Also reads some of the other keys. */
-        static Line of(int index, int size, IntFunction<String> keys, String note, Icon icon, OptionalInt row) {
-            return new Line(keys.apply(index), KeyLines.shortened(index, size, keys), note, icon, row);
-        }
-
+    /** A line of the list. A note warns that the key has been modified. */
+    record Line(String key, String shortKey, String note) {
         String text() {
             return key + note;
         }
@@ -35,14 +28,13 @@ final class KeyCheckList extends ListView<Integer> {
     private final ClearedRows cleared;
     private final Texts texts;
 
-    /** Creates the list. Its accessible name is the message {@code feature + ".items"}. */
-    KeyCheckList(String feature, PagedList<Line> lines, ClearedRows cleared, Texts texts) {
+    KeyCheckList(PagedList<Line> lines, ClearedRows cleared, Texts texts) {
         super(lines);
         this.lines = lines;
         this.cleared = cleared;
         this.texts = texts;
-        setId(feature + "-items");
-        setAccessibleText(texts.get(feature + ".items"));
+        setId("delete-items");
+        setAccessibleText(texts.get("delete.items"));
         setFixedCellSize(ROW_HEIGHT);
         setPrefHeight(Math.clamp(lines.size() * ROW_HEIGHT + 6, 62, 190));
         setMinHeight(Math.min(getPrefHeight(), 3 * ROW_HEIGHT + 6));
@@ -51,8 +43,8 @@ final class KeyCheckList extends ListView<Integer> {
     }
 
     private void toggle(int index) {
-        if (index >= 0) {
-            lines.row(index).ifPresent(line -> line.row().ifPresent(cleared::toggle));
+        if (index >= 0 && lines.row(index).isPresent()) {
+            cleared.toggle(index);
         }
     }
 
@@ -65,7 +57,7 @@ final class KeyCheckList extends ListView<Integer> {
             box.setFocusTraversable(false);
             box.setOnAction(_ -> toggle(getIndex()));
             lines.loadsProperty().addListener((_, _, _) -> draw());
-            cleared.rowsProperty().addListener((_, _, _) -> draw());
+            cleared.addListener((_, _, _) -> draw());
         }
 
         @Override
@@ -83,11 +75,10 @@ final class KeyCheckList extends ListView<Integer> {
             setGraphic(shown.isPresent() ? graphic : null);
             setAccessibleText(null);
             shown.ifPresent(line -> {
-                boolean isCleared = line.row().stream().anyMatch(cleared.get()::get);
-                box.setVisible(line.row().isPresent());
+                boolean isCleared = cleared.get().get(getItem());
                 box.setSelected(!isCleared);
                 box.setAccessibleText(line.text());
-                graphic.getChildren().set(1, new IconView(line.icon()));
+                graphic.getChildren().set(1, new IconView(line.note().isEmpty() ? Icon.KEY : Icon.WARNING));
                 setAccessibleText(isCleared ? texts.get("plan.cleared", line.text()) : line.text());
             });
         }

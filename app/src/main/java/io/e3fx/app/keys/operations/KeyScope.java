@@ -8,7 +8,6 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.tree.Transfer;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * What an export, a comparison, a restore or a copy to another cluster reads: the selection, or the displayed directory
@@ -37,13 +36,17 @@ public record KeyScope(SelectedKeys selection, List<TreePath> paths, boolean isD
 
     /** Names the first of some paths, and counts the others. */
     public static String names(List<TreePath> paths, Texts texts) {
-        String first = paths.stream().limit(MAX_NAMED).map(TreePath::toString).collect(Collectors.joining(", "));
-        return paths.size() > MAX_NAMED ? first + " " + texts.get("transfer.more", paths.size() - MAX_NAMED) : first;
+        return texts.abridge(paths, MAX_NAMED);
     }
 
     /** States the scope as a sentence. */
     public String describe(Texts texts) {
         return isDirectory ? describe(directory(), texts) : texts.get("scope.selected", paths.size());
+    }
+
+    /** Names a task after the first of its {@code count} paths. */
+    public static String subject(TreePath first, int count) {
+        return count == 1 ? first.toString() : first + ", \u2026";
     }
 
     /** States that the scope is this directory, with the number of its current keys if the tree has counted them. */

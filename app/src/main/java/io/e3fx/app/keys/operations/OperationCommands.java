@@ -44,11 +44,13 @@ import io.e3fx.keyspace.undo.JournaledKeys;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Commands that plan and then move, copy, rename or delete keys of one cluster. Confined to the FX thread. */
-public final class OperationCommands implements TreeDrops, AutoCloseable {
+public final class OperationCommands implements TreeDrops {
 
     private static final OperationLimits LIMITS = OperationLimits.defaults();
 
@@ -75,15 +77,15 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         this.context = page.context();
         this.host = page.host();
         planner = new TreePlanner(access, LIMITS, context.clock());
-        deletes = new DeleteCommands(page, access, this);
+        deletes = new DeleteCommands(page, this);
         ttls = new TtlCommands(page, this);
         undo = new UndoCommands(page, changes);
         draggedFiles = new DraggedFiles(
                 access,
                 context.background(),
                 TemporaryPath.root(),
-                failure -> page.host()
-                        .warn(page.context().texts().get("files.dragFailed", String.valueOf(failure.getMessage()))));
+                failure -> host.warn(page.text("files.dragFailed", String.valueOf(failure.getMessage()))));
+        page.scope().add(draggedFiles::close);
         texts = new ChangeTexts(
                 context.texts(),
                 context.failureMessages(),
@@ -91,8 +93,8 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     public void register(CommandTable table) {
-        table.on(AppCommand.RENAME, () -> rename(cluster.selection()))
-                .on(AppCommand.DUPLICATE, () -> duplicate(cluster.selection()))
+        table.on(AppCommand.RENAME, this::rename)
+                .on(AppCommand.DUPLICATE, this::duplicate)
                 .on(AppCommand.TTL, () -> ttls.ask(cluster.selection()))
                 .on(AppCommand.WRITE, this::write);
     }
@@ -116,12 +118,12 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
         boolean isOne = transfer.routes().size() == 1;
         showTransferDialog(
-                seen,
                 new TransferDialog.Request(
-                        activity(kind),
+                        kind == Plan.Kind.MOVE ? Activity.MOVE : Activity.COPY,
                         transfer.routes().stream().map(Transfer.Route::source).toList(),
                         isOne ? transfer.routes().getFirst().target() : directory,
-                        true));
+                        true),
+                markingChanges(seen));
     }
 
     public DeleteCommands deletes() {
@@ -130,6 +132,11 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
 
     public TtlCommands ttls() {
         return ttls;
+    }
+
+    /** Returns keys whose changes are recorded as one journal entry. */
+    public JournaledKeys newEntry(Activity activity, String subject) {
+        return access.asOneEntry(new TaskLabel(activity, subject));
     }
 
     @Override
@@ -161,12 +168,6 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     }
 
     @Override
-    public void close() {
-
-        draggedFiles.close();
-    }
-
-    @Override
     public void files(List<Path> files, TreePath directory) {
         if (files.size() > LIMITS.maxFiles()) {
             host.warn(page.text("files.tooMany", LIMITS.maxFiles()));
@@ -174,7 +175,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         }
         FileImportPlanner importPlanner = new FileImportPlanner(files, LIMITS);
         if (importPlanner.names().isEmpty()) {
-            host.warn(text("files.none"));
+            host.warn(page.text("files.none"));
             return;
         }
         showTransferDialog(
@@ -254,7 +255,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                     }
                 });
         if (!isStarted) {
-            host.warn(text("tasks.busy"));
+            host.warn(page.text("tasks.busy"));
         } else if (label.activity() == Activity.MOVE) {
             changes.setMoving(true);
         }
@@ -271,7 +272,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         } else if (report.doneCount() > 0 && canUndo(number)) {
             host.warn(
                     texts.withReason(message, report),
-                    text("changes.undo"),
+                    page.text("changes.undo"),
                     () -> undo.undoOrRedo(number, Direction.UNDO));
         } else {
             host.warn(texts.withReason(message, report));
@@ -282,7 +283,10 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     public void done(String message, long number) {
         if (canUndo(number)) {
             host.toastWithAction(
-                    message, text("changes.undo"), () -> undo.undoOrRedo(number, Direction.UNDO), undo.undone(number));
+                    message,
+                    page.text("changes.undo"),
+                    () -> undo.undoOrRedo(number, Direction.UNDO),
+                    undo.undone(number));
         } else {
             host.toast(message);
         }
@@ -292,31 +296,35 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
         return access.isUndoable(number) && undo.allows(number, Direction.UNDO);
     }
 
-    private void duplicate(SelectedKeys seen) {
+    private void duplicate() {
+        Bytes suffix = Bytes.of(page.text("transfer.copy.suffix"));
+        askForPlace(
+                source -> TreePath.of(source.bytes().concat(suffix), source.separator()),
+                TransferDialog.Request::duplicate);
+    }
+
+    private void rename() {
+        askForPlace(
+                source -> source, (sources, place) -> new TransferDialog.Request(Activity.MOVE, sources, place, false));
+    }
+
+    /** Asks where the selection goes. Several sources start with their directory, and one with the suggested path. */
+    private void askForPlace(
+            UnaryOperator<TreePath> suggestion, BiFunction<List<TreePath>, TreePath, TransferDialog.Request> request) {
+        SelectedKeys seen = cluster.selection();
         List<TreePath> sources = withoutRoot(seen.paths());
         if (!sources.isEmpty()) {
             TreePath first = sources.getFirst();
             TreePath place = sources.size() == 1
-                    ? TreePath.of(first.bytes().concat(Bytes.of(text("transfer.copy.suffix"))), first.separator())
+                    ? suggestion.apply(first)
                     : first.asPlainPath().parent();
-            showTransferDialog(seen, TransferDialog.Request.duplicate(sources, place));
-        }
-    }
-
-    private void rename(SelectedKeys seen) {
-        List<TreePath> sources = withoutRoot(seen.paths());
-        if (!sources.isEmpty()) {
-            TreePath place = sources.size() == 1
-                    ? sources.getFirst()
-                    : sources.getFirst().asPlainPath().parent();
-            showTransferDialog(seen, new TransferDialog.Request(Activity.MOVE, sources, place, false));
+            showTransferDialog(request.apply(sources, place), markingChanges(seen));
         }
     }
 
     private void write() {
         if (cluster.isKeyRowSelected()) {
-            page.withSelectedNode(
-                    row -> new WriteDialog(page, row.path(), Optional.of(row), access, deletes::ask).show());
+            page.withSelectedNode(row -> new WriteDialog(page, row.path(), Optional.of(row), deletes::ask).show());
             return;
         }
         TreePath path = cluster.keys().selectedProperty().get().orElse(TreePath.ROOT);
@@ -325,7 +333,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
                 .get()
                 .shown()
                 .filter(node -> node.path().equals(path));
-        new WriteDialog(page, path, shown, access, deletes::ask).show();
+        new WriteDialog(page, path, shown, deletes::ask).show();
     }
 
     /**
@@ -404,7 +412,7 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     /** Pastes text from another program. Its relative names go into the directory. */
     public void paste(String text, TreePath directory) {
         if (text.isBlank()) {
-            host.warn(text("paste.nothing"));
+            host.warn(page.text("paste.nothing"));
         } else {
             host.follow(cluster, new Link.ImportText(text, false, directory));
         }
@@ -432,10 +440,6 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
             return Plan.Kind.FROM_SNAPSHOT;
         }
         return from.hasSameKeys(to) ? Plan.Kind.COPY : Plan.Kind.IMPORT;
-    }
-
-    private void showTransferDialog(SelectedKeys seen, TransferDialog.Request request) {
-        showTransferDialog(request, markingChanges(seen));
     }
 
     private TransferDialog.PlanSource markingChanges(SelectedKeys seen) {
@@ -492,13 +496,5 @@ public final class OperationCommands implements TreeDrops, AutoCloseable {
     /** Returns the paths, except the root and those inside another of them. */
     static List<TreePath> withoutRoot(List<TreePath> keys) {
         return Transfer.outermost(keys.stream().filter(key -> !key.isRoot()).toList());
-    }
-
-    private static Activity activity(Plan.Kind kind) {
-        return kind == Plan.Kind.MOVE ? Activity.MOVE : Activity.COPY;
-    }
-
-    private String text(String name) {
-        return context.texts().get(name);
     }
 }

@@ -87,7 +87,7 @@ final class PastePlanner implements TransferDialog.PlanSource {
         long changed = plan.puts().stream()
                 .filter(item -> isNewer(item.source(), separator))
                 .count();
-        return changed == 0 ? "" : texts.get("paste.changed", changed);
+        return texts.ifAny("paste.changed", changed);
     }
 
     private boolean isNewer(KeyEntry key, char separator) {

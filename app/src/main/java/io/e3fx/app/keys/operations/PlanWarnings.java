@@ -65,24 +65,19 @@ public final class PlanWarnings {
 
     /** All warnings as one paragraph; empty if there are none. */
     public static String of(Plan plan, Texts texts) {
-        int unrenewed = plan.unrenewedCount();
         int detached = plan.kind().isRestore() ? 0 : plan.detachedCount();
         int changed = plan.changedLeaseCount();
-        int modified = plan.modifiedRows().cardinality();
-        int lost = plan.lostBytesRows().cardinality();
         boolean isChangeExplained = changed == plan.leasesNeedingConsent().taken() || changed == detached;
-        int kept = plan.keptTtlCount();
-        int ignored = plan.ignoredTtlCount();
         return texts.join(
                 unreadable(plan, texts),
                 plan.with(OnExisting.OVERWRITE).size().warning(texts).orElse(""),
-                modified == 0 ? "" : texts.get("modified.deselected", modified),
-                lost == 0 ? "" : texts.get("plan.lostBytes", lost),
-                kept == 0 ? "" : texts.get("plan.keptLeases", kept),
-                ignored == 0 ? "" : texts.get("plan.ignoredTtls", ignored),
-                unrenewed == 0 ? "" : texts.get("plan.unrenewed", unrenewed),
+                texts.ifAny("modified.deselected", plan.modifiedRows().cardinality()),
+                texts.ifAny("plan.lostBytes", plan.lostBytesRows().cardinality()),
+                texts.ifAny("plan.keptLeases", plan.keptTtlCount()),
+                texts.ifAny("plan.ignoredTtls", plan.ignoredTtlCount()),
+                texts.ifAny("plan.unrenewed", plan.unrenewedCount()),
                 RestoredLeaseTexts.warning(plan.leasesNeedingConsent(), texts),
                 isChangeExplained ? "" : texts.get("plan.changedLeases", changed),
-                detached == 0 ? "" : texts.get("plan.detached", detached));
+                texts.ifAny("plan.detached", detached));
     }
 }

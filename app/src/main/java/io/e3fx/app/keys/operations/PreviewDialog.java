@@ -95,7 +95,6 @@ public abstract class PreviewDialog extends RequestDialog {
         findMore.disableProperty().bind(form.disableProperty());
         askBeforeDropping(form::isDisable, texts);
         Subscription selection = model.cleared()
-                .rowsProperty()
                 .subscribe((_, _) -> update(""))
                 .and(model.editedProperty().subscribe((_, _) -> update("")));
         onClosed(() -> {

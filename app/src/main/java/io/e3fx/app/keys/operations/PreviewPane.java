@@ -103,7 +103,7 @@ final class PreviewPane extends VBox implements AutoCloseable {
         getChildren().addAll(totals, hazards, losses, warnings, onlyRow, Nodes.grow(table), Nodes.grow(value));
         subscriptions.add(model.editedProperty().subscribe(now -> now.ifPresent(this::showEdited)));
         subscriptions.add(model.foundProperty().subscribe(now -> now.ifPresent(this::show)));
-        subscriptions.onChange(this::showSelection, model.cleared().rowsProperty(), model.editedProperty());
+        subscriptions.onChange(this::showSelection, model.cleared(), model.editedProperty());
         subscriptions.add(table.selectedProperty().subscribe((_, _) -> showSelected()));
     }
 

@@ -8,7 +8,6 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ComparisonView;
-import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.app.ui.value.ValuePane;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.KeyEntry;
@@ -72,9 +71,7 @@ public final class PreviewValue extends VBox implements AutoCloseable {
         toChanges = ui.button("changes", () -> switchView(false));
         discard = ui.button("discard", this::discard);
         comparison = new ComparisonView(context.background(), context.texts(), toValue);
-        editor = new ValuePane(
-                context.texts().get("new.value"),
-                new ValueContext(context.texts(), context.background(), context.choices()));
+        editor = new ValuePane(context.texts().get("new.value"), context.values());
         editor.useInForm("preview-value");
         editor.addEventHandler(KeyEvent.KEY_PRESSED, press -> ValueField.runShortcut(press, editor));
         title.setMinWidth(0);

@@ -31,8 +31,8 @@ public final class RestoredLeaseTexts {
 
     static String warning(RestoredLease.Counts keys, Texts texts) {
         return texts.join(
-                keys.permanent() == 0 ? "" : texts.get("restore.warning.permanent", keys.permanent()),
-                keys.replaced() == 0 ? "" : texts.get("restore.warning.replaced", keys.replaced()),
-                keys.taken() == 0 ? "" : texts.get("restore.warning.taken", keys.taken()));
+                texts.ifAny("restore.warning.permanent", keys.permanent()),
+                texts.ifAny("restore.warning.replaced", keys.replaced()),
+                texts.ifAny("restore.warning.taken", keys.taken()));
     }
 }

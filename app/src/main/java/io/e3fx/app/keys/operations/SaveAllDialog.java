@@ -33,7 +33,6 @@ public final class SaveAllDialog extends RequestDialog {
     private final Page page;
     private final Controls ui;
     private final DraftTransaction transaction;
-    private final JournaledKeys access;
     private final OperationCommands operations;
     private final Table<Preview> table;
     private final ChangeSummaries<Preview> summaries;
@@ -41,8 +40,8 @@ public final class SaveAllDialog extends RequestDialog {
     private boolean isClosed;
 
     /** Offers Save all if the keyspace has transactions. */
-    public static void register(CommandTable commands, Page page, JournaledKeys access, OperationCommands operations) {
-        if (access.revisions().isEmpty()) {
+    public static void register(CommandTable commands, Page page,  OperationCommands operations) {
+        if (page.cluster().access().revisions().isEmpty()) {
             return;
         }
         EditorViewModel editor = page.cluster().editor();
@@ -51,13 +50,13 @@ public final class SaveAllDialog extends RequestDialog {
                     new DraftTransaction(editor, page.context().background());
             // The last keystroke, which is only now applied, may have ended the only draft.
             if (!transaction.keys().isEmpty()) {
-                new SaveAllDialog(page, transaction, access, operations).show();
+                new SaveAllDialog(page, transaction, operations).show();
             }
         });
         commands.enableWhen(AppCommand.SAVE_ALL, editor.draftKeysProperty().map(keys -> !keys.isEmpty()));
     }
 
-    private SaveAllDialog(Page page, DraftTransaction transaction, JournaledKeys access, OperationCommands operations) {
+    private SaveAllDialog(Page page, DraftTransaction transaction,  OperationCommands operations) {
         super(
                 page.host().window(),
                 Icon.SAVE,
@@ -67,7 +66,6 @@ public final class SaveAllDialog extends RequestDialog {
                 page.host().title(page.cluster()));
         this.page = page;
         this.transaction = transaction;
-        this.access = access;
         this.operations = operations;
         ui = page.controls("saveAll");
         Background background = page.context().background();
@@ -131,7 +129,7 @@ public final class SaveAllDialog extends RequestDialog {
         action().setDisable(true);
         List<TreePath> keys = transaction.keys();
         String subject = ui.text("subject", keys.getFirst(), keys.size() - 1);
-        JournaledKeys entry = access.asOneEntry(new TaskLabel(TaskLabel.Activity.WRITE, subject));
+        JournaledKeys entry = operations.newEntry(TaskLabel.Activity.WRITE, subject);
         transaction.send(entry, result -> {
             if (result instanceof Result.Saved) {
                 close();

@@ -290,13 +290,12 @@ final class TransferDialog extends PreviewDialog {
     private String notes(Plan plan) {
         Texts texts = context.texts();
         List<String> files = plan.unreadable().files();
-        int directoryCount = plan.targets().directories().size();
         boolean omitsHiddenKeys = plan.hasPrefixes()
                 && request.activity() != Activity.FILES
                 && plan.unreadable().hasHiddenKeys();
         return texts.join(
                 computePlan.note(plan, texts),
-                directoryCount == 0 ? "" : texts.get("plan.directories", directoryCount),
+                texts.ifAny("plan.directories", plan.targets().directories().size()),
                 files.isEmpty()
                         ? ""
                         : texts.get(

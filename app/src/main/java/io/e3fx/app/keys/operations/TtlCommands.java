@@ -4,7 +4,6 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.SelectedKeys;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.connection.Trait;
-import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
@@ -29,16 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Changes the TTLs of selected keys, guarded by what the user was shown. Confined to the FX thread. */
-public final class TtlCommands {
-    private final Page page;
-    private final OperationCommands operations;
-    private final Texts texts;
-
-    TtlCommands(Page page, OperationCommands operations) {
-        this.page = page;
-        this.operations = operations;
-        texts = page.context().texts();
-    }
+public record TtlCommands(Page page, OperationCommands operations) {
 
     /** Whether a TTL can be set on the path. A v3 directory is only a prefix, and has none. */
     public static boolean canExpire(ShownCluster cluster, TreePath path) {
@@ -74,7 +64,7 @@ public final class TtlCommands {
                         page.session().has(Trait.SILENT_REFRESH),
                         page.gate(),
                         impact(paths),
-                        texts,
+                        page.context().texts(),
                         (change, notice) -> change(selection, change, notice)));
     }
 
@@ -101,9 +91,10 @@ public final class TtlCommands {
             proceed.run();
             return;
         }
+        Texts texts = page.context().texts();
         List<String> lines = new LazyList<>(
                 modified.size(), i -> modified.get(i).path() + KeyLines.modified(modified.get(i), texts));
-        new Form(page.host().window(), Icon.WARNING, texts, "ttl.modified", modified.size())
+        page.form(Icon.WARNING, "ttl.modified", modified.size())
                 .destructive()
                 .add(RequestDialog.paths(lines, texts))
                 .writing(page.gate(), impact)
@@ -129,8 +120,6 @@ public final class TtlCommands {
     }
 
     private <T> void read(Retries.Call<T> work, Consumer<T> done) {
-        var _ = page.context()
-                .background()
-                .request(work, page.gate().carry(done), failure -> page.host().warn(page.describe(failure)));
+        var _ = page.context().background().request(work, page.gate().carry(done), page::warn);
     }
 }

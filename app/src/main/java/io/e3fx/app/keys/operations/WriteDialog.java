@@ -67,10 +67,10 @@ final class WriteDialog extends RequestDialog {
      * @param previewDelete opens the preview for a recursive v3 delete. That delete affects only keys that are
      *     unchanged since the preview read them.
      */
-    WriteDialog(Page page, TreePath path, Optional<KeyNode> shown, KeyAccess access, Consumer<KeyNode> previewDelete) {
+    WriteDialog(Page page, TreePath path, Optional<KeyNode> shown, Consumer<KeyNode> previewDelete) {
         super(page.host().window(), Icon.TERMINAL, page.context().texts(), "write");
         this.page = page;
-        this.access = access;
+        access = page.cluster().access();
         this.previewDelete = previewDelete;
         writesThrough(page.gate(), Impact.ONE_KEY);
         Controls ui = page.controls("write");

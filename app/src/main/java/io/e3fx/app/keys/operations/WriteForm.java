@@ -8,7 +8,6 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.CreateInOrder;
 import io.e3fx.client.tree.TreePath;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -138,10 +137,6 @@ public record WriteForm(
     }
 
     private Optional<Ttl> parseTtl() {
-        if (ttl.isBlank()) {
-            return Optional.of(Ttl.NONE);
-        }
-        Optional<Duration> parsed = TtlText.parse(ttl);
-        return parsed.map(Ttl::of);
+        return ttl.isBlank() ? Optional.of(Ttl.NONE) : TtlText.parse(ttl).map(Ttl::of);
     }
 }

@@ -34,7 +34,6 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
 
     private final Page page;
     private final ShownCluster cluster;
-    private final JournaledKeys access;
     private final SearchTool search;
     private final OperationCommands operations;
     private final Optional<HistoryCommands> history;
@@ -46,19 +45,13 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
      *
      * @param access the cluster's keys; writes through it are recorded for undo
      */
-    KeyCommands(
-            Page page,
-            OperationCommands operations,
-            JournaledKeys access,
-            SearchTool search,
-            WritePermissions permissions) {
+    KeyCommands(Page page, OperationCommands operations, SearchTool search, WritePermissions permissions) {
         this.permissions = permissions;
         this.search = search;
         this.page = page;
         this.cluster = page.cluster();
-        this.access = access;
         this.operations = operations;
-        history = cluster.session().past().map(_ -> new HistoryCommands(page, operations, access));
+        history = cluster.session().past().map(_ -> new HistoryCommands(page, operations));
     }
 
     /** Registers the commands. {@code focusValue} focuses the editor, which is built after these commands. */
@@ -66,7 +59,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         this.focusValue = focusValue;
         history.ifPresent(commands -> commands.register(table, keysPage));
         new CopyCommands(page).register(table);
-        SaveAllDialog.register(table, page, access, operations);
+        SaveAllDialog.register(table, page, operations);
         table.on(AppCommand.NEW_KEY, () -> newKey(cluster.selectedDirectory()))
                 .on(AppCommand.NEW_IN_ORDER, () -> create(NewNodeDialog.Kind.IN_ORDER, cluster.selectedDirectory()))
                 .on(AppCommand.DELETE, this::deleteSelected)
@@ -158,7 +151,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     }
 
     private void writeSamples() {
-        JournaledKeys keys = access.asOneEntry(new TaskLabel(TaskLabel.Activity.FILES, TreePath.ROOT.toString()));
+        JournaledKeys keys = operations.newEntry(TaskLabel.Activity.FILES, TreePath.ROOT.toString());
         page.context()
                 .background()
                 .change(
@@ -173,7 +166,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
                             operations.done(page.text("samples.done", count), keys.entryNumber());
                             cluster.keys().reloadAll();
                         },
-                        failure -> page.host().warn(page.describe(failure)));
+                        page::warn);
     }
 
     /** Asks for the value of a key that the user has not found. */
@@ -196,7 +189,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
                 page.host().window(),
                 kind,
                 new NewNodeDialog.Place(directory, cluster.session().access()),
-                access,
+                cluster.access(),
                 page.context(),
                 path -> {
                     page.host().toast(page.text("new.done", path.toString()));

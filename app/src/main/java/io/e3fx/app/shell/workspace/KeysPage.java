@@ -74,7 +74,7 @@ final class KeysPage implements AutoCloseable {
         PageContext context = page.context();
         operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
         search = new SearchTool(page, commands, operations, cluster.bookmarks());
-        keyCommands = new KeyCommands(page, operations, cluster.access(), search, permissions);
+        keyCommands = new KeyCommands(page, operations, search, permissions);
         // Reading a member's local data needs no quorum, but the login and the role lookup do. So report NO_QUORUM as a
         // login problem.
         memberData = new MemberDataViewModel(
@@ -296,6 +296,5 @@ final class KeysPage implements AutoCloseable {
         treePane.close();
         center.close();
         details.close();
-        operations.close();
     }
 }

@@ -86,8 +86,8 @@ final class DeletedDialog extends PastDialog<Deletions> {
         this.path = path;
         this.restore = restore;
         this.travel = travel;
-        resources.add(filtering::cancel);
-        resources.add(restoring::cancel);
+        scope().add(filtering::cancel);
+        scope().add(restoring::cancel);
         addControls();
         filter.textProperty().subscribe(() -> filter(FILTER_DELAY));
         deletions.getSelectionModel().getSelectedIndices().addListener((Observable _) -> showKeys());

@@ -66,11 +66,9 @@ final class DirectoryHistoryDialog extends PastDialog<PastKeys.Changes> {
                 new ChangeSummaries.Source<>(this::visibleUpdates, KeyChange::of, this::valuesOf, changes::refresh);
         summaries = new ChangeSummaries<>(
                 source, ChangeSummaries.READ_DELAY, page.context().background(), ui.texts());
-        comparison = new ComparisonView(page.context().background(), ui.texts());
-        resources.add(reading::cancel);
-        resources.add(summaries::close);
-        resources.add(comparison::close);
-        comparison.getStyleClass().add("in-dialog");
+        comparison = new ComparisonView(page.context().background(), ui.texts()).in(this);
+        scope().add(reading::cancel);
+        scope().add(summaries::close);
         addStyleClass("history-dialog");
         Button browse = ui.button("browse", Icon.HISTORY, () -> {
             Event change = selected().orElseThrow();
@@ -103,10 +101,7 @@ final class DirectoryHistoryDialog extends PastDialog<PastKeys.Changes> {
                 .sorted(Comparator.comparingLong(Event::revision).reversed().thenComparing(DirectoryHistoryDialog::key))
                 .toList();
         showMatches();
-        showCoverage(
-                all.isEmpty() ? ui.text("none") : result.isTruncated() ? page.text("past.cut") : "",
-                result.coverage(),
-                result.isTruncated());
+        showCoverage(result);
     }
 
     private void showMatches() {

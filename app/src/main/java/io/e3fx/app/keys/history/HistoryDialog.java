@@ -86,7 +86,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         var source = new ChangeSummaries.Source<>(
                 () -> Table.visibleRows(changes, changes.getItems()), this::idOf, this::valuesOf, changes::refresh);
         summaries = new ChangeSummaries<>(source, Duration.ZERO, page.context().background(), ui.texts());
-        resources.add(summaries::close);
+        scope().add(summaries::close);
         addStyleClass("history-dialog");
         this.access = access;
         this.onRestored = onRestored;
@@ -95,11 +95,9 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
 
         value = new ValuePane(ui.text("value"), page.context().values());
         value.useInForm("history-value");
-        resources.add(value::close);
+        scope().add(value::close);
         HBox top = Nodes.row("past-version", changes, Nodes.grow(value));
-        comparison = new ComparisonView(page.context().background(), ui.texts());
-        resources.add(comparison::close);
-        comparison.getStyleClass().add("in-dialog");
+        comparison = new ComparisonView(page.context().background(), ui.texts()).in(this);
         comparison.visibleProperty().bind(Bindings.isNotEmpty(changes.getItems()));
 
         Button browse = ui.button("browse", Icon.HISTORY, () -> {
@@ -125,7 +123,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                         leaseNote);
         comparedWith.subscribe((_, _) -> showDifference());
         changes.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
-        resources.watch(page.cluster().statusProperty(), _ -> updateTimes());
+        scope().watch(page.cluster().statusProperty(), _ -> updateTimes());
         selectedVersions().subscribe(this::showSelected);
         showSelected();
         read();
@@ -206,10 +204,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         IntStream.range(0, found.size())
                 .filter(row -> compared.contains(found.get(row).revision()))
                 .forEach(changes.getSelectionModel()::select);
-        showCoverage(
-                found.isEmpty() ? ui.text("none") : result.isTruncated() ? page.text("past.cut") : "",
-                result.coverage(),
-                result.isTruncated());
+        showCoverage(result);
     }
 
     /** The selected versions, newest first. */
@@ -243,29 +238,27 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
             return;
         }
         Event change = selected().orElseThrow();
-        Bytes then = change.node().value().orElse(Bytes.EMPTY);
+        Optional<Bytes> then = change.node().value();
         Optional<Bytes> previous = previousValue(change);
         if (selectedVersions().size() > 1) {
             Event oldest = selectedVersions().getLast();
-            comparison.show(
+            compare(
                     ui.text("difference.two", oldest.revision(), change.revision()),
-                    page.context().decrypted(key.key(), oldest.node().value().orElse(Bytes.EMPTY), then));
+                    oldest.node().value(),
+                    then);
         } else if (comparedWith.get() == Other.CURRENT) {
-            comparison.show(
-                    ui.text(
-                            latestChange().isDelete() ? "difference.gone" : "difference",
-                            Texts.number(latestChange().node().modRevision())),
-                    page.context()
-                            .decrypted(
-                                    change.node().path().key(),
-                                    then,
-                                    latestChange().node().value().orElse(Bytes.EMPTY)));
+            KeyNode latest = latestChange().node();
+            String title = latestChange().isDelete() ? "difference.gone" : "difference";
+            compare(ui.text(title, Texts.number(latest.modRevision())), then, latest.value());
         } else {
             boolean isKnown = previous.isPresent() || change.isCreate();
-            comparison.show(
-                    ui.text(isKnown ? "difference.previous" : "difference.oldest", change.revision()),
-                    page.context().decrypted(change.node().path().key(), previous.orElse(Bytes.EMPTY), then));
+            compare(ui.text(isKnown ? "difference.previous" : "difference.oldest", change.revision()), previous, then);
         }
+    }
+
+    private void compare(String title, Optional<Bytes> before, Optional<Bytes> after) {
+        comparison.show(
+                title, page.context().decrypted(key.key(), before.orElse(Bytes.EMPTY), after.orElse(Bytes.EMPTY)));
     }
 
     /** Offers the restore once it is known what happens to the key's lease, with a warning if that needs consent. */

@@ -11,7 +11,6 @@ import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
-import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
@@ -40,7 +39,6 @@ abstract class PastDialog<R> extends RequestDialog {
 
     final Page page;
     final Controls ui;
-    final Subscriptions resources = new Subscriptions();
     final ObjectProperty<List<TreePath>> keysToRestore = new SimpleObjectProperty<>(List.of());
     final FormerLeases leases;
     private final Latest latest;
@@ -73,9 +71,8 @@ abstract class PastDialog<R> extends RequestDialog {
         content().getChildren().addAll(message, progress, searchFurther);
         action().setDisable(true);
         widen();
-        resources.add(latest::cancel);
-        resources.add(leases::cancel);
-        onClosed(resources::close);
+        scope().add(latest::cancel);
+        scope().add(leases::cancel);
     }
 
     /** Declares that the dialog's action restores {@link #keysToRestore}. */
@@ -131,6 +128,11 @@ abstract class PastDialog<R> extends RequestDialog {
         Nodes.show(progress, false);
         searchFurther.setText(CoverageTexts.action(coverage, texts));
         Nodes.show(searchFurther, !isTruncated && !coverage.isExhaustive());
+    }
+
+    final void showCoverage(PastKeys.Changes result) {
+        String cut = result.isTruncated() ? page.text("past.cut") : "";
+        showCoverage(result.changes().isEmpty() ? ui.text("none") : cut, result.coverage(), result.isTruncated());
     }
 
     private void showProblem(EtcdException failure) {

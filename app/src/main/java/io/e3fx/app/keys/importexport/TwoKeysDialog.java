@@ -38,11 +38,8 @@ final class TwoKeysDialog extends RequestDialog {
                 page.text("run.close"));
         this.page = page;
         comparison =
-                new ComparisonView(page.context().background(), page.context().texts());
-        comparison.getStyleClass().add("in-dialog");
-        onClosed(comparison::close);
+                new ComparisonView(page.context().background(), page.context().texts()).in(this);
         append(names, comparison);
-        widen();
         showNames(keys);
         action().setDisable(true);
         KeyAccess source = page.cluster().source().keys();

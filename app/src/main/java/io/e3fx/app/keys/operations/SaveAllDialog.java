@@ -40,7 +40,7 @@ public final class SaveAllDialog extends RequestDialog {
     private boolean isClosed;
 
     /** Offers Save all if the keyspace has transactions. */
-    public static void register(CommandTable commands, Page page,  OperationCommands operations) {
+    public static void register(CommandTable commands, Page page, OperationCommands operations) {
         if (page.cluster().access().revisions().isEmpty()) {
             return;
         }
@@ -56,7 +56,7 @@ public final class SaveAllDialog extends RequestDialog {
         commands.enableWhen(AppCommand.SAVE_ALL, editor.draftKeysProperty().map(keys -> !keys.isEmpty()));
     }
 
-    private SaveAllDialog(Page page, DraftTransaction transaction,  OperationCommands operations) {
+    private SaveAllDialog(Page page, DraftTransaction transaction, OperationCommands operations) {
         super(
                 page.host().window(),
                 Icon.SAVE,
@@ -75,16 +75,14 @@ public final class SaveAllDialog extends RequestDialog {
         summaries = new ChangeSummaries<>(source, Duration.ZERO, background, ui.texts());
         table.keyColumn("key", 300, draft -> draft.key().toString())
                 .column("change", 320, draft -> summaries.of(draft).orElse(""));
-        ComparisonView comparison = new ComparisonView(background, ui.texts());
+        ComparisonView comparison = new ComparisonView(background, ui.texts()).in(this);
         comparison.omitSummary();
-        comparison.getStyleClass().add("in-dialog");
         scope().watch(
                         table.selectedProperty(),
                         selected -> selected.ifPresent(
                                 draft -> comparison.show(draft.key().toString(), draft.before(), draft.after())));
         warning = ui.label("warning", "field-problem");
         append(message(ui.text("sentence")), warning, table, comparison);
-        widen();
         addStyleClass("save-all-dialog");
         writesThrough(page.gate(), Impact.ofKeys(transaction.keys().size()));
         denyWhen(page.availability().denial(Availability.Need.PUT));
@@ -93,7 +91,6 @@ public final class SaveAllDialog extends RequestDialog {
         onClosed(() -> {
             isClosed = true;
             summaries.close();
-            comparison.close();
         });
     }
 

@@ -5,6 +5,7 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
@@ -130,10 +131,15 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
 
     /** Appends this view to a dialog, which then closes it. */
     public Form addTo(Form form) {
+        return form.add(in(form));
+    }
+
+    /** Styles this view for a dialog, and widens the dialog, which then closes the view. */
+    public ComparisonView in(RequestDialog dialog) {
         getStyleClass().add("in-dialog");
-        form.widen();
-        form.onClosed(this::close);
-        return form.add(this);
+        dialog.widen();
+        dialog.onClosed(this::close);
+        return this;
     }
 
     /** Focuses the diff. While there is none, this view holds the focus for it. */

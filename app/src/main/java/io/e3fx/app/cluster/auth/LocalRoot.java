@@ -18,7 +18,7 @@ import java.util.Optional;
  * What remains to be done in a local cluster after an action has succeeded in the page's keyspace. Such a cluster
  * always serves both keyspaces. {@link #complete} blocks.
  */
-final class LocalRoot {
+record LocalRoot(Optional<KnownCluster> cluster, ConnectionSettings access, boolean storesPassword) {
 
     /**
      * The result of completing an action.
@@ -34,16 +34,6 @@ final class LocalRoot {
             Optional<EtcdException> otherFailure,
             Optional<String> storeFailure) {
         static final Result NONE = new Result(Optional.empty(), false, Optional.empty(), Optional.empty());
-    }
-
-    private final Optional<KnownCluster> cluster;
-    private final ConnectionSettings access;
-    private final boolean storesPassword;
-
-    LocalRoot(Optional<KnownCluster> cluster, ConnectionSettings access, boolean storesPassword) {
-        this.cluster = cluster;
-        this.access = access;
-        this.storesPassword = storesPassword;
     }
 
     Result complete(Action action, AccountSelection selection, AccountForm input) throws InterruptedException {

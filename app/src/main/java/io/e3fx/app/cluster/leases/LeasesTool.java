@@ -18,21 +18,15 @@ import java.util.Optional;
 import javafx.beans.property.StringProperty;
 
 /** The Leases page. Confined to the FX thread. */
-public final class LeasesTool implements Tool {
+public record LeasesTool(Page page) implements Tool {
 
     private static final String ID = "leases";
 
     public static final AppCommand OPEN =
             new AppCommand(ID, Icon.CLOCK, "Shortcut+3", AppCommand.Place.RAIL, Needs.NO_DIALOG);
 
-    private final Page page;
-
     public static <M> Feature<M> feature() {
         return Feature.of((page, _) -> new LeasesTool(page), OPEN);
-    }
-
-    private LeasesTool(Page page) {
-        this.page = page;
     }
 
     /** Adds the Leases page, or a placeholder if the API does not support leases. */

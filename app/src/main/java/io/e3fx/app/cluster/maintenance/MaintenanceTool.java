@@ -195,7 +195,12 @@ public final class MaintenanceTool {
     }
 
     private void confirm(Action action, Optional<ObservedMember> nextLeader) {
-        Form form = page.form(action.isRead() ? MaintenanceView.icon(action) : Icon.WARNING, "maintenance." + action);
+        Icon icon = switch (action) {
+            case SNAPSHOT -> Icon.SAVE;
+            case CHECK -> Icon.CHECK;
+            case RECLAIM, COMPACT, DEFRAGMENT, MOVE_LEADER, DISARM -> Icon.WARNING;
+        };
+        Form form = page.form(icon, "maintenance." + action);
         Runnable show = switch (action) {
             case RECLAIM -> confirming(form, action, reclaim(form));
             case COMPACT -> confirming(form, action, compact(form));
@@ -260,12 +265,12 @@ public final class MaintenanceTool {
                 .orElseGet(() -> page.host().title(page.cluster()));
         LocalDateTime now = LocalDateTime.ofInstant(page.context().clock().instant(), ZoneId.systemDefault());
         PathField file = new PathField("maintenance-typed", ui.texts());
-        SavePrompt prompt = SavePrompt.attach(form, file, ui.texts(), page.context().background());
+        SavePrompt prompt =
+                SavePrompt.attach(form, file, ui.texts(), page.context().background());
         file.textField().setText(new File(System.getProperty("user.home"), snapshotName(cluster, now)).getPath());
         form.input(ui.text("SNAPSHOT.field"), file)
                 .focusing(file.textField())
-                .require(file.textField(), () -> file.path().isPresent(), ui.text("SNAPSHOT.wrong"))
-                ;
+                .require(file.textField(), () -> file.path().isPresent(), ui.text("SNAPSHOT.wrong"));
         CheckBox withV2 = ui.checkBox("withV2", false);
         if (local.isPresent()) {
             Label omits = Nodes.paragraph(ui.text("SNAPSHOT.omitsLocal"), "dialog-sentence");

@@ -140,16 +140,4 @@ public final class MaintenanceView extends HBox {
                 ? ui.text("working")
                 : ui.text(now.action() + ".working", now.member());
     }
-
-    static Icon icon(Action action) {
-        return switch (action) {
-            case RECLAIM -> Icon.REFRESH;
-            case COMPACT -> Icon.MINIFY;
-            case DEFRAGMENT -> Icon.PRETTY_PRINT;
-            case SNAPSHOT -> Icon.SAVE;
-            case MOVE_LEADER -> Icon.LEADER;
-            case DISARM -> Icon.WARNING;
-            case CHECK -> Icon.CHECK;
-        };
-    }
 }

@@ -84,7 +84,9 @@ final class MaintenanceViewModel {
     record Progress(Action action, String member, double fraction, boolean isCancelling) {}
 
     private interface Operation {
-        Outcome run(ClusterMaintenance.Monitor monitor) throws EtcdException, InterruptedException;
+        /** Runs in the background, with the members as they were when the user started the operation. */
+        Outcome run(ObservedCluster members, ClusterMaintenance.Monitor monitor)
+                throws EtcdException, InterruptedException;
     }
 
     private final ClusterMaintenance maintenance;
@@ -217,17 +219,16 @@ final class MaintenanceViewModel {
         start(
                 Action.COMPACT,
                 upTo(compactRevision),
-                _ -> maintenance.compact(compactRevision),
+                (_, _) -> maintenance.compact(compactRevision),
                 () -> texts.get("maintenance.COMPACT.done", Texts.number(compactRevision)));
     }
 
     /** Compacts to this revision, defragments each member and disarms NOSPACE. */
     void reclaim(long revision) {
-        ObservedCluster members = cluster.get();
         start(
                 Action.RECLAIM,
                 upTo(revision),
-                monitor -> maintenance.reclaim(members, revision, defragmented, monitor),
+                (members, monitor) -> maintenance.reclaim(members, revision, defragmented, monitor),
                 () -> defragmented.isEmpty()
                         ? ""
                         : texts.get("maintenance.RECLAIM.done", Texts.number(revision), sizes(" ")));
@@ -239,33 +240,30 @@ final class MaintenanceViewModel {
 
     /** Defragments the voters that are connected to the leader. */
     void defragment() {
-        ObservedCluster members = cluster.get();
         start(
                 Action.DEFRAGMENT,
                 members().ready().stream().map(ObservedMember::name).collect(Collectors.joining(", ")),
-                monitor -> maintenance.defragment(members, defragmented, monitor),
+                (members, monitor) -> maintenance.defragment(members, defragmented, monitor),
                 () -> sizes("   "));
     }
 
     void defragmentMember(ObservedMember member) {
-        ObservedCluster members = cluster.get();
         start(
                 Action.DEFRAGMENT,
                 member.name(),
                 texts.get("maintenance.defragmentMember.title", member.name()),
                 List.of(),
-                monitor -> maintenance.defragmentMember(members, member, defragmented, monitor),
+                (members, monitor) -> maintenance.defragmentMember(members, member, defragmented, monitor),
                 () -> sizes(""));
     }
 
     /** Saves the database in a file. {@code omitsV2Keys} is called in the background, for the result. */
     void snapshot(SaveTarget file, Retries.Call<Boolean> omitsV2Keys, Consumer<Path> onSaved) {
-        ObservedCluster members = cluster.get();
         AtomicReference<String> remarks = new AtomicReference<>("");
         start(
                 Action.SNAPSHOT,
                 "",
-                monitor -> {
+                (members, monitor) -> {
                     Outcome result = maintenance.snapshot(members, file, monitor);
                     if (result instanceof Outcome.Saved saved) {
                         onSaved.accept(saved.file());
@@ -283,7 +281,7 @@ final class MaintenanceViewModel {
         start(
                 Action.SNAPSHOT,
                 "",
-                monitor -> {
+                (_, monitor) -> {
                     try (TemporaryPath temporary = file.temporary()) {
                         local.save(temporary.path());
                         if (monitor.isCancelled()) {
@@ -309,21 +307,19 @@ final class MaintenanceViewModel {
     }
 
     void moveLeader(ObservedMember next) {
-        ObservedCluster members = cluster.get();
         start(
                 Action.MOVE_LEADER,
-                members.leader().map(leader -> leader.name() + " → ").orElse("") + next.name(),
-                _ -> maintenance.moveLeader(members, next),
+                cluster.get().leader().map(leader -> leader.name() + " → ").orElse("") + next.name(),
+                (members, _) -> maintenance.moveLeader(members, next),
                 () -> texts.get("maintenance.MOVE_LEADER.done", next.name()));
     }
 
     /** Checks whether the members hold the same data. {@code compared} receives the result if it is conclusive. */
     void checkConsistency(Consumer<Finding.Compared> compared) {
-        ObservedCluster members = cluster.get();
         start(
                 Action.CHECK,
                 "",
-                _ -> {
+                (members, _) -> {
                     Outcome result = maintenance.checkConsistency(members);
                     if (result instanceof Outcome.Checked(Finding.Compared finding)) {
                         background.mailbox().post(() -> compared.accept(finding));
@@ -342,7 +338,7 @@ final class MaintenanceViewModel {
         start(
                 Action.DISARM,
                 alarms.stream().map(this::withMember).collect(Collectors.joining(", ")),
-                _ -> maintenance.disarm(alarms),
+                (_, _) -> maintenance.disarm(alarms),
                 () -> texts.get(done));
     }
 
@@ -381,6 +377,7 @@ final class MaintenanceViewModel {
             Operation work,
             Supplier<String> done) {
         this.title = title;
+        ObservedCluster members = cluster.get();
         defragmented.clear();
         isCancelled = false;
         reportsDisarming = false;
@@ -405,7 +402,7 @@ final class MaintenanceViewModel {
                 new ChangeIntent<>(action.kind, subject, End::line),
                 () -> {
                     try {
-                        Outcome result = work.run(new Steps(action, steps));
+                        Outcome result = work.run(members, monitor(action, steps));
                         return new End(log.result(result), () -> ended.accept(result));
                     } catch (EtcdException failure) {
                         return new End(log.result(failure), () -> failed.accept(failure));
@@ -496,23 +493,17 @@ final class MaintenanceViewModel {
     }
 
     /** Forwards progress to the FX thread. */
-    private final class Steps implements ClusterMaintenance.Monitor {
-        private final Action action;
-        private final FxBatch<Progress> updates;
+    private ClusterMaintenance.Monitor monitor(Action action, FxBatch<Progress> updates) {
+        return new ClusterMaintenance.Monitor() {
+            @Override
+            public boolean isCancelled() {
+                return isCancelled;
+            }
 
-        Steps(Action action, FxBatch<Progress> updates) {
-            this.action = action;
-            this.updates = updates;
-        }
-
-        @Override
-        public boolean isCancelled() {
-            return isCancelled;
-        }
-
-        @Override
-        public void onProgress(String member, double fraction) {
-            updates.add(new Progress(action, member, fraction, isCancelled));
-        }
+            @Override
+            public void onProgress(String member, double fraction) {
+                updates.add(new Progress(action, member, fraction, isCancelled));
+            }
+        };
     }
 }

@@ -8,7 +8,6 @@ import io.e3fx.icons.Icon;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -22,11 +21,10 @@ final class FaultBadge extends HBox {
     private final Texts texts;
     private final Label text = Nodes.label("");
     private final Button heal;
-    private String member = "";
 
-    FaultBadge(Consumer<String> healMember, Texts texts) {
+    FaultBadge(Runnable healMember, Texts texts) {
         this.texts = texts;
-        heal = Nodes.button(Icon.LINK, texts.get("member.HEAL"), () -> healMember.accept(member), Styles.SMALL);
+        heal = Nodes.button(Icon.LINK, texts.get("member.HEAL"), healMember, Styles.SMALL);
         heal.setMinWidth(USE_PREF_SIZE);
         getStyleClass().add("fault-badge");
         getChildren().addAll(text, Nodes.spacer(), heal);
@@ -35,7 +33,7 @@ final class FaultBadge extends HBox {
     void show(List<InjectedFault> faults, List<ObservedMember> members, Instant now) {
         Nodes.show(this, !faults.isEmpty());
         if (!faults.isEmpty()) {
-            member = faults.getFirst().member();
+            String member = faults.getFirst().member();
             heal.setId("heal-" + member);
             heal.setAccessibleText(texts.get("fault.heal", member));
             text.setText(faults.stream()

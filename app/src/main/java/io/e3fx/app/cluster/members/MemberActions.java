@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Operations on the members of a local cluster. Confined to the FX thread; never blocks. */
+/**
+ * Operations on the members of a local cluster. The defaults report and do nothing. Confined to the FX thread; never
+ * blocks.
+ */
 public interface MemberActions {
 
     /** Whether the cluster is local. This is known before any member has responded. */
@@ -21,7 +24,9 @@ public interface MemberActions {
     }
 
     /** The state of the member's process; empty unless the member is local. */
-    Optional<ProcessState> process(String member);
+    default Optional<ProcessState> process(String member) {
+        return Optional.empty();
+    }
 
     /** Where a local member stores its data, and its flags without secrets. */
     record Setup(Path dataFolder, long sizeBytes, List<String> flags) {}
@@ -55,7 +60,9 @@ public interface MemberActions {
     }
 
     /** Why the member's process crashed or failed to start, with the path of its log; empty if it has not failed. */
-    Optional<String> failure(String member);
+    default Optional<String> failure(String member) {
+        return Optional.empty();
+    }
 
     /**
      * Returns the last known injected faults of the local members. Call this method periodically; a call may start a
@@ -66,7 +73,7 @@ public interface MemberActions {
     }
 
     /** Executes a command in the background, and shows the error if it fails. */
-    void execute(ClusterCommand command);
+    default void execute(ClusterCommand command) {}
 
     /** When a command or an experiment of this app was last in progress. */
     default Optional<Instant> lastCommandAt() {
@@ -74,9 +81,11 @@ public interface MemberActions {
     }
 
     /** Whether a command is still running. Not observable, so poll it. */
-    boolean isBusy();
+    default boolean isBusy() {
+        return false;
+    }
 
-    void stop();
+    default void stop() {}
 
     /** Whether the app is starting the cluster and still waits for its members. */
     default boolean isStarting() {
@@ -84,7 +93,9 @@ public interface MemberActions {
     }
 
     /** Whether the cluster is local and no member is known to be running. Not observable, so poll it. */
-    boolean isStopped();
+    default boolean isStopped() {
+        return false;
+    }
 
     /** Why the cluster {@linkplain #isStopped is stopped}; empty if it is not. */
     default Optional<Downtime> downtime() {
@@ -104,32 +115,6 @@ public interface MemberActions {
         return new MemberActions() {
             @Override
             public boolean isLocal() {
-                return false;
-            }
-
-            @Override
-            public Optional<ProcessState> process(String member) {
-                return Optional.empty();
-            }
-
-            @Override
-            public Optional<String> failure(String member) {
-                return Optional.empty();
-            }
-
-            @Override
-            public void execute(ClusterCommand command) {}
-
-            @Override
-            public boolean isBusy() {
-                return false;
-            }
-
-            @Override
-            public void stop() {}
-
-            @Override
-            public boolean isStopped() {
                 return false;
             }
         };

@@ -70,9 +70,7 @@ final class MemberButtons extends HBox {
      * JavaFX would focus the next button, which may be Kill.
      */
     private void enable(Button button, boolean isEnabled) {
-        if (!isEnabled
-                && button.getScene() != null
-                && button.equals(button.getScene().getFocusOwner())) {
+        if (!isEnabled && Nodes.isFocusOwner(button)) {
             menu.requestFocus();
         }
         button.setDisable(!isEnabled);

@@ -1,6 +1,7 @@
 package io.e3fx.app.cluster.members;
 
 import io.e3fx.app.page.Page;
+import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.client.members.ObservedMember;
@@ -15,28 +16,15 @@ import javafx.scene.control.Label;
 
 /**
  * Runs member commands, asking for confirmation before deleting data or changing membership. Confined to the FX thread.
+ *
+ * @param showLog shows the log of the named member
  */
-final class MemberCommandRunner {
+record MemberCommandRunner(MembersViewModel model, Consumer<String> showLog, Page page) {
 
     /** How long an injected fault lasts. This value and {@code DELAY} match the command line's defaults. */
     private static final Duration FAULT_DURATION = Duration.ofMinutes(1);
 
     private static final Duration DELAY = Duration.ofMillis(200);
-
-    private final MembersViewModel model;
-    private final Consumer<String> showLog;
-    private final Page page;
-
-    /**
-     * Creates the runner.
-     *
-     * @param showLog shows the log of the named member
-     */
-    MemberCommandRunner(MembersViewModel model, Consumer<String> showLog, Page page) {
-        this.model = model;
-        this.showLog = showLog;
-        this.page = page;
-    }
 
     void run(MemberCommand command, String member) {
         switch (command) {
@@ -57,19 +45,14 @@ final class MemberCommandRunner {
                         .focusingCancel()
                         .writing(page.gate(), Impact.BULK)
                         .confirm(() -> send(new ClusterCommand.Promote(member)));
-            case WIPE ->
-                page.form(Icon.REFRESH, "wipeMember", member)
-                        .destructive()
-                        .writing(page.gate(), Impact.BULK)
-                        .confirm(() -> send(new ClusterCommand.Wipe(member)));
+            case WIPE -> destroy(page.form(Icon.REFRESH, "wipeMember", member), new ClusterCommand.Wipe(member));
             case REMOVE -> {
                 int left = (int) voters().stream()
                         .filter(voter -> !voter.name().equals(member))
                         .count();
-                page.form(Icon.DELETE, "removeMember", member, left, majority(left))
-                        .destructive()
-                        .writing(page.gate(), Impact.BULK)
-                        .confirm(() -> send(new ClusterCommand.Remove(member)));
+                destroy(
+                        page.form(Icon.DELETE, "removeMember", member, left, majority(left)),
+                        new ClusterCommand.Remove(member));
             }
         }
     }
@@ -103,6 +86,10 @@ final class MemberCommandRunner {
 
     private void disrupt(ClusterCommand fault) {
         page.gate().confirm(Impact.NO_KEY, new CommandNames(page.context().texts()).of(fault), () -> send(fault));
+    }
+
+    private void destroy(Form question, ClusterCommand command) {
+        question.destructive().writing(page.gate(), Impact.BULK).confirm(() -> send(command));
     }
 
     private void send(ClusterCommand command) {

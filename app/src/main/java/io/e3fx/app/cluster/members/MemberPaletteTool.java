@@ -12,18 +12,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Adds the menu actions of local members to the command palette. Confined to the FX thread. */
-public final class MemberPaletteTool implements Tool {
-
-    private final Page page;
-    private final MembersViewModel members;
+public record MemberPaletteTool(Page page, MembersViewModel members) implements Tool {
 
     public static <M> Feature<M> feature(Function<M, MembersViewModel> members) {
         return Feature.live((page, of) -> new MemberPaletteTool(page, members.apply(of)));
-    }
-
-    private MemberPaletteTool(Page page, MembersViewModel members) {
-        this.page = page;
-        this.members = members;
     }
 
     @Override
@@ -40,8 +32,7 @@ public final class MemberPaletteTool implements Tool {
 
     private Stream<PaletteAction> actions(MembersViewModel.Card card, MemberCommandRunner runner) {
         String name = card.member().name();
-        boolean hasFault = members.faultsProperty().get().stream()
-                .anyMatch(fault -> fault.member().equals(name));
+        boolean hasFault = !members.faults(name).isEmpty();
         return MemberCommand.possible(card, hasFault).stream()
                 .filter(command -> card.rejection(command).isEmpty())
                 .map(command -> new PaletteAction(

@@ -31,7 +31,7 @@ final class MemberTrouble extends VBox {
                 Styles.DANGER);
         wipe.setTooltip(new Tooltip(texts.get("member.WIPE.remark")));
         wipe.setId("wipe-" + member);
-        faults = new FaultBadge(_ -> run.accept(MemberCommand.HEAL, member), texts);
+        faults = new FaultBadge(() -> run.accept(MemberCommand.HEAL, member), texts);
         getStyleClass().add("overview-panel");
         getChildren().addAll(Nodes.label(member, "section-title"), failure, wipe, faults);
     }

@@ -234,16 +234,13 @@ public final class MembersView extends VBox {
 
     private Node remedy(String member, MemberCommand command) {
         if (command == MemberCommand.HEAL) {
-            FaultBadge badge = new FaultBadge(_ -> runFromPanel(command, member), ui.texts());
+            FaultBadge badge = new FaultBadge(() -> runFromPanel(command, member), ui.texts());
             remedyBadges.put(member, badge);
             show();
             return badge;
         }
-        Button button = new Button(ui.text("remedy." + command, member));
-        button.setMnemonicParsing(false);
-        button.getStyleClass().add(Styles.SMALL);
-        button.setOnAction(_ -> runFromPanel(command, member));
-        return ui.id(command + "-" + member, button);
+        String text = ui.text("remedy." + command, member);
+        return ui.id(command + "-" + member, Nodes.button(text, () -> runFromPanel(command, member), Styles.SMALL));
     }
 
     private void runFromPanel(MemberCommand command, String member) {
@@ -323,9 +320,7 @@ public final class MembersView extends VBox {
         Map<String, KnownCause> causes = model.knownCauses();
         for (int i = 0; i < cards.size(); i++) {
             RowControls controls = rowControls.get(i);
-            List<InjectedFault> faults = model.faultsProperty().get().stream()
-                    .filter(fault -> fault.member().equals(controls.member()))
-                    .toList();
+            List<InjectedFault> faults = model.faults(controls.member());
             controls.buttons().show(cards.get(i), !faults.isEmpty(), model.isLocal());
             KnownCause cause = causes.get(controls.member());
             boolean isInFinding = cause != null && MemberCommand.remedies(cause).contains(MemberCommand.HEAL);

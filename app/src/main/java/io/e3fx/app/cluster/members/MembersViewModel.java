@@ -114,6 +114,12 @@ public final class MembersViewModel {
         return faults.getReadOnlyProperty();
     }
 
+    List<InjectedFault> faults(String member) {
+        return faults.get().stream()
+                .filter(fault -> fault.member().equals(member))
+                .toList();
+    }
+
     /** Whether the current page has the table of members, so that the strip need not list them. */
     public BooleanProperty tableShownProperty() {
         return tableShown;
@@ -143,8 +149,7 @@ public final class MembersViewModel {
     public Map<String, KnownCause> knownCauses() {
         Map<String, KnownCause> causes = new TreeMap<>();
         for (Card card : cards.get()) {
-            cause(card, faults.get(), actions)
-                    .ifPresent(cause -> causes.put(card.member().name(), cause));
+            cause(card).ifPresent(cause -> causes.put(card.member().name(), cause));
         }
         return causes;
     }
@@ -244,7 +249,7 @@ public final class MembersViewModel {
                 .orElse(member);
     }
 
-    private static Optional<KnownCause> cause(Card card, List<InjectedFault> faults, MemberActions actions) {
+    private Optional<KnownCause> cause(Card card) {
         String name = card.member().name();
         if (actions.isStopped()) {
             return Optional.of(KnownCause.CLUSTER_STOPPED);
@@ -265,9 +270,8 @@ public final class MembersViewModel {
             // Partitions and delays affect only peer traffic, so they do not explain a member that fails to respond to
             // the app.
             case ProcessState.Up _ ->
-                faults.stream()
-                        .filter(fault -> fault.member().equals(name)
-                                && card.member().observedState().isUp())
+                faults(name).stream()
+                        .filter(_ -> card.member().observedState().isUp())
                         .flatMap(fault -> cause(fault).stream())
                         .min(Comparator.naturalOrder());
         });

@@ -18,8 +18,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javafx.beans.property.BooleanProperty;
-import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -57,7 +55,6 @@ public final class MembershipActions {
     private final MembersViewModel model;
     private final JoinFlags flags;
     private final Set<String> updatedMemberIds = new HashSet<>();
-    private final ObservableValue<Boolean> isRemote;
     private final ObservableValue<Optional<String>> denial;
 
     public MembershipActions(Page page, MembersViewModel model, CommandTable commands) {
@@ -65,15 +62,6 @@ public final class MembershipActions {
         this.model = model;
         ui = page.controls("membership");
         flags = new JoinFlags(page, model.clusterProperty()::getValue);
-        BooleanProperty hasRemoteMembers = new SimpleBooleanProperty();
-        // A stopped local cluster has no processes, but is not remote: Remove would take the place of Stop cluster.
-        page.scope()
-                .watch(
-                        model.cardsProperty(),
-                        cards -> hasRemoteMembers.set(!cards.isEmpty()
-                                && !model.isLocal()
-                                && !model.actions().isLocal()));
-        isRemote = hasRemoteMembers;
         page.scope()
                 .watch(
                         model.clusterProperty(),
@@ -85,7 +73,7 @@ public final class MembershipActions {
                 .map(reason -> page.session().membership().isPresent() ? reason : Optional.of(ui.text("v2")));
         commands.offer(() -> denial.getValue().isEmpty()
                 ? Stream.concat(
-                                isRemote.getValue() ? Stream.of(offer(Action.ADD, Optional.empty())) : Stream.empty(),
+                                isRemote() ? Stream.of(offer(Action.ADD, Optional.empty())) : Stream.empty(),
                                 offers(_ -> true))
                         .toList()
                 : List.of());
@@ -104,7 +92,7 @@ public final class MembershipActions {
                 model.cardsProperty()
                         .map(cards -> cards.stream()
                                 .anyMatch(card -> model.isUnmanaged(card.member())
-                                        && (isRemote.getValue()
+                                        && (isRemote()
                                                 || names.get()
                                                         .contains(card.member().name())))));
     }
@@ -113,7 +101,14 @@ public final class MembershipActions {
         Button add = ui.button(Action.ADD.name(), () -> run(Action.ADD, Optional.empty()));
         add.disableProperty().bind(denial.map(Optional::isPresent));
         add.accessibleHelpProperty().bind(denial.map(reason -> reason.orElse("")));
-        return Nodes.shownWhen(add, isRemote);
+        return Nodes.shownWhen(add, model.cardsProperty().map(_ -> isRemote()));
+    }
+
+    private boolean isRemote() {
+        // A stopped local cluster has no processes, but is not remote: Remove would take the place of Stop cluster.
+        return !model.cardsProperty().get().isEmpty()
+                && !model.isLocal()
+                && !model.actions().isLocal();
     }
 
     /** Creates the section of a member's menu with the changes that apply to it; empty if e3fx runs the member. */

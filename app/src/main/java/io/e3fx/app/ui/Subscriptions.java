@@ -3,7 +3,10 @@ package io.e3fx.app.ui;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.beans.Observable;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.util.Subscription;
 
@@ -33,6 +36,13 @@ public final class Subscriptions implements AutoCloseable {
                             : value.subscribe(action));
         }
         action.run();
+    }
+
+    /** Returns a value that is computed now, and again whenever an input changes, until this is closed. */
+    public <T> ObservableValue<T> computed(Supplier<T> value, Observable... inputs) {
+        ObjectProperty<T> result = new SimpleObjectProperty<>();
+        onChange(() -> result.set(value.get()), inputs);
+        return result;
     }
 
     @Override

@@ -114,8 +114,8 @@ class WorkspaceTest {
         ClusterViewModel cluster = new ClusterViewModel(
                 opener, MemberActions.none(), new TimelineViewModel(false, context.clock()), context);
         KeyCounts both = new KeyCounts(Map.of(ApiVersion.V2, Optional.empty(), ApiVersion.V3, Optional.empty()));
-        workspace = Workspace.open(
-                cluster, new SimpleObjectProperty<>(both), settingsStore(context), context, new StubHost(stage));
+        workspace =
+                Workspace.open(cluster, new SimpleObjectProperty<>(both), settingsStore(context), new StubHost(stage));
         stage.setScene(new Scene(workspace, 900, 700));
         stage.show();
     }

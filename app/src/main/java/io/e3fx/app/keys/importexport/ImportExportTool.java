@@ -36,8 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import javafx.beans.property.ObjectProperty;
-import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
 
 /** Provides export, import and directory comparison for one cluster. Confined to the FX thread. */
 public final class ImportExportTool implements Tool {
@@ -88,10 +87,9 @@ public final class ImportExportTool implements Tool {
                 .on(AppCommand.IMPORT, () -> importFile(Optional.empty()))
                 .on(AppCommand.COMPARE_WITH, this::compare)
                 .on(AppCommand.COMPARE_SELECTED, this::compareSelected);
-        ObjectProperty<Optional<String>> notComparable = new SimpleObjectProperty<>(Optional.empty());
-        page.scope()
-                .onChange(
-                        () -> notComparable.set(whyNotComparable()),
+        ObservableValue<Optional<String>> notComparable = page.scope()
+                .computed(
+                        this::whyNotComparable,
                         page.cluster().keys().selectionProperty(),
                         page.cluster().keys().treeProperty(),
                         page.cluster().sourceProperty());
@@ -270,10 +268,7 @@ public final class ImportExportTool implements Tool {
     }
 
     private DifferencesDialog compare(Link.Compare sides) {
-        return show(
-                new ClusterSide(page, sides, this::compareFile),
-                Scope.BOTH,
-                Activity.COMPARE);
+        return show(new ClusterSide(page, sides, this::compareFile), Scope.BOTH, Activity.COMPARE);
     }
 
     private DifferencesDialog show(ComparisonSide side, Scope scope, Activity activity) {

@@ -154,11 +154,6 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         editor.focus();
     }
 
-    /** Switches the editor between showing the value and showing the unsaved changes as a diff. */
-    void toggleComparison() {
-        editor.toggleComparison();
-    }
-
     /** The view of the selected key; hidden while a directory is shown. */
     EditorView editor() {
         return editor;

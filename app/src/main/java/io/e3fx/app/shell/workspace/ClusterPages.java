@@ -206,7 +206,7 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
     /** Switches to the given keyspace's workspace. The item selected in the navigation rail stays the same. */
     public void show(Workspace page) {
         keyspaces.show(access(page).api());
-        Optional.ofNullable(shown.get()).ifPresent(page::showSameAs);
+        Optional.ofNullable(shown.get()).ifPresent(before -> page.panes().showSameAs(before.panes()));
         if (snapshot.isEmpty() && !page.isWaiting()) {
             timeline.follow(page.cluster().session(), page.cluster().members());
         }
@@ -278,7 +278,7 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
                 actions,
                 timeline,
                 own);
-        Workspace page = Workspace.open(cluster, counts, settingsStore, cluster.context(), host);
+        Workspace page = Workspace.open(cluster, counts, settingsStore, host);
         page.visibleProperty().bind(holder.visibleProperty());
         page.safeguard().setOnLock(() -> setCautions(access().cautions()));
         pages.put(access.api(), page);

@@ -13,6 +13,7 @@ import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.undo.TasksViewModel;
 import io.e3fx.app.keys.undo.UndoViewModel;
 import io.e3fx.app.local.LocalMembers;
+import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.experiments.ExperimentsViewModel;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.MarkedKeys;
@@ -29,7 +30,6 @@ import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.session.members.MemberPoll;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
-import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Subscriptions;
@@ -65,7 +65,6 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
 
     private final MemberActions memberActions;
     private final KeyspaceSession session;
-    private final Background background;
     private final KubernetesGuard guard;
     private final ReadOnlyObjectWrapper<KubernetesGuard.State> guardState =
             new ReadOnlyObjectWrapper<>(KubernetesGuard.State.IDLE);
@@ -112,7 +111,6 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         FxBatch<LoggedRequest> sent =
                 new FxBatch<>(mailbox, batch -> requestListeners.forEach(listener -> listener.accept(batch)));
         session = opener.open(updates::add, polls::add, sent::add);
-        background = context.background();
         guard = new KubernetesGuard(session.sampler(), () -> mailbox.post(this::showGuard));
 
         health = new HealthViewModel(session, memberActions, members.advice(context.texts()), context.clock());
@@ -345,9 +343,12 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
 
     /** The experiments; absent unless the cluster is local. */
     public Optional<ExperimentsViewModel> experiments() {
-        return memberActions instanceof LocalMembers local
-                ? Optional.of(local.cluster().experiments())
-                : Optional.empty();
+        return local().map(LocalViewModel::experiments);
+    }
+
+    /** Empty unless the cluster is local. */
+    Optional<LocalViewModel> local() {
+        return memberActions instanceof LocalMembers local ? Optional.of(local.cluster()) : Optional.empty();
     }
 
     @Override
@@ -382,7 +383,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         subscriptions.close();
         changes.close();
         tasks.close();
-        background.scheduler().start("session-close", session::close);
+        context.background().scheduler().start("session-close", session::close);
     }
 
     @Override
@@ -430,13 +431,14 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                 guard.invalidateSample();
                 // Let the guard search for Kubernetes data now, so that the next write need not wait for the search. If
                 // the search fails, the next write repeats it.
-                var _ = background.request(
-                        () -> {
-                            guard.check(List.of(), List.of());
-                            return true;
-                        },
-                        _ -> {},
-                        _ -> {});
+                var _ = context.background()
+                        .request(
+                                () -> {
+                                    guard.check(List.of(), List.of());
+                                    return true;
+                                },
+                                _ -> {},
+                                _ -> {});
             }
         }
         status.set(watch.with(keys.loader().freshnessProperty().get()));
@@ -488,8 +490,6 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
 
     @Override
     public Optional<KnownCluster> localCluster() {
-        return memberActions() instanceof LocalMembers local
-                ? Optional.of(new KnownCluster(local.cluster().folder()))
-                : Optional.empty();
+        return local().map(local -> new KnownCluster(local.folder()));
     }
 }

@@ -13,6 +13,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.connection.Trait;
+import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.tree.KeyNode;
 import java.util.EnumMap;
@@ -20,16 +21,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
-import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 /** Offers and enables the commands of a page according to their {@link Needs}. Confined to the FX thread. */
 final class CommandRules {
 
     private final Page page;
+    private final Subscriptions scope;
     private final ClusterViewModel cluster;
     private final CommandTable commands;
     private final WritePermissions permissions;
@@ -53,6 +52,7 @@ final class CommandRules {
             ObservableValue<Boolean> showsKeys,
             TypeAhead typeAhead) {
         this.page = page;
+        scope = page.scope();
         this.typeAhead = typeAhead;
         this.isFinding = typeAhead.findingProperty();
         this.cluster = cluster;
@@ -106,22 +106,23 @@ final class CommandRules {
         ObservableValue<Selection> selection = keys.selectionProperty();
         return switch (condition) {
             case LIVE -> offerWhen(new SimpleBooleanProperty(isLive));
-            case BOTH_APIS -> offerWhen(computed(() -> isLive && servesOtherApi(counts.getValue()), counts));
+            case BOTH_APIS -> offerWhen(scope.computed(() -> isLive && servesOtherApi(counts.getValue()), counts));
             case IN_ORDER_KEYS ->
                 offerWhen(new SimpleBooleanProperty(cluster.session().has(Trait.IN_ORDER_KEYS)));
             case LOCAL_OR_EMPTY ->
-                offerWhen(computed(() -> cluster.memberActions().isLocal() || isEmpty(counts.getValue()), counts));
-            case LIVE_TAB -> denyWhen(computed(this::missingDestination, liveTabs));
+                offerWhen(
+                        scope.computed(() -> cluster.memberActions().isLocal() || isEmpty(counts.getValue()), counts));
+            case LIVE_TAB -> denyWhen(scope.computed(this::missingDestination, liveTabs));
             case CURRENT_REVISION -> enableWhen(cluster.sourceProperty().map(source -> !source.isPast()));
             case KEYS_SHOWN -> enableWhen(showsKeys);
             case SELECTED_PATH -> enableWhen(keys.selectedProperty().map(Optional::isPresent));
             case SELECTED_KEYS ->
-                enableWhen(computed(
+                enableWhen(scope.computed(
                         this::hasSelectedKeys, selection, keys.selectedProperty(), state, keys.treeProperty()));
-            case SELECTED_VALUE -> enableWhen(computed(() -> hasValue(state.getValue()), state, selection));
+            case SELECTED_VALUE -> enableWhen(scope.computed(() -> hasValue(state.getValue()), state, selection));
             case LOADED_KEY -> deferWhileLoading(typeAhead::hold);
             case LOADED_EDITOR -> deferWhileLoading(typeAhead::holdInEditor);
-            case EXPIRABLE -> enableWhen(computed(this::canExpire, state, selection, keys.treeProperty()));
+            case EXPIRABLE -> enableWhen(scope.computed(this::canExpire, state, selection, keys.treeProperty()));
             case OTHER_KEY_TAB ->
                 enableWhen(cluster.tabs()
                         .tabsProperty()
@@ -130,7 +131,7 @@ final class CommandRules {
             case EDITING -> enableForDraft(_ -> true);
             case CHANGED_DRAFT -> enableForDraft(EditState.Editing::isChanged);
             case NO_DRAFT ->
-                enableWhen(computed(
+                enableWhen(scope.computed(
                         () -> state.getValue().typed().isEmpty()
                                 || selection.getValue().keys().size() > 1,
                         state,
@@ -149,7 +150,7 @@ final class CommandRules {
     /** Such a command never waits, because it would save or discard a value that the user has not seen. */
     private Consumer<AppCommand> enableForDraft(Predicate<EditState.Editing> condition) {
         ObservableValue<EditState> state = cluster.editor().stateProperty();
-        return enableWhen(computed(
+        return enableWhen(scope.computed(
                 () -> !isFinding.getValue()
                         && state.getValue() instanceof EditState.Editing editing
                         && condition.test(editing),
@@ -163,7 +164,7 @@ final class CommandRules {
 
     private Consumer<AppCommand> deferWhileLoading(Consumer<Runnable> queue) {
         ObservableValue<Boolean> condition =
-                computed(this::showsLoadingKey, cluster.editor().stateProperty(), showsKeys);
+                scope.computed(this::showsLoadingKey, cluster.editor().stateProperty(), showsKeys);
         return command -> commands.deferWhen(command, condition, queue);
     }
 
@@ -202,12 +203,5 @@ final class CommandRules {
         KeyTreeViewModel keys = cluster.keys();
         return keys.selectionProperty().get().keys().stream().anyMatch(path -> TtlCommands.canExpire(cluster, path))
                 || (cluster.openKey().isPresent() && keys.selection().count() == 0);
-    }
-
-    /** Returns a value derived from the inputs. Stops observing them when the page closes, as they may outlive it. */
-    private <T> ObservableValue<T> computed(Supplier<T> value, ObservableValue<?>... inputs) {
-        ObjectProperty<T> result = new SimpleObjectProperty<>();
-        page.scope().onChange(() -> result.set(value.get()), inputs);
-        return result;
     }
 }

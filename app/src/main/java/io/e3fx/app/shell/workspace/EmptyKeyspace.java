@@ -1,7 +1,6 @@
 package io.e3fx.app.shell.workspace;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.local.LocalMembers;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
@@ -56,7 +55,7 @@ final class EmptyKeyspace extends VBox {
         this.cluster = cluster;
         texts = page.context().texts();
         api = cluster.session().access().api();
-        local = cluster.memberActions() instanceof LocalMembers own ? Optional.of(own.cluster()) : Optional.empty();
+        local = cluster.local();
         getStyleClass().add("first-screen");
 
         Button copy = Nodes.iconButton(

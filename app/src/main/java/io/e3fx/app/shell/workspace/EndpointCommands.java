@@ -11,8 +11,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Endpoint;
 import java.util.List;
 import java.util.stream.Collectors;
-import javafx.beans.property.BooleanProperty;
-import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.value.ObservableValue;
 
 /** The commands that give the address of the tab's cluster to other programs. */
 final class EndpointCommands {
@@ -21,23 +20,22 @@ final class EndpointCommands {
 
     static void register(Page page, ClusterViewModel cluster, CommandTable commands) {
         Texts texts = page.context().texts();
-        BooleanProperty allowsExamples = new SimpleBooleanProperty();
-        page.scope()
-                .onChange(
-                        () -> allowsExamples.set(!isGuarded(page)),
+        ObservableValue<Boolean> allowsExamples = page.scope()
+                .computed(
+                        () -> !isGuarded(page),
                         page.availability().denied(Need.MAINTAIN),
                         page.safeguard().markedProperty());
         commands.on(
                         AppCommand.TERMINAL,
                         () -> TerminalDialog.show(page.host().window(), cluster, target(page, cluster), texts))
                 .enableWhen(AppCommand.TERMINAL, allowsExamples);
-        if (!(cluster.memberActions() instanceof LocalMembers members)) {
+        if (cluster.local().isEmpty()) {
             commands.on(
                     AppCommand.COPY_ENDPOINTS,
                     () -> copy(page, cluster.session().access().endpoints()));
             return;
         }
-        LocalViewModel local = members.cluster();
+        LocalViewModel local = cluster.local().orElseThrow();
         commands.on(AppCommand.COPY_ENDPOINTS, () -> local.findOwnEndpoints(own -> copy(page, own)))
                 .enableWhen(
                         AppCommand.COPY_ENDPOINTS,

@@ -3,7 +3,6 @@ package io.e3fx.app.shell.workspace;
 import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
-import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands.CopyAs;
 import io.e3fx.app.page.CopyCommands.Menus;
 import io.e3fx.app.page.ShownCluster;
@@ -23,7 +22,7 @@ import javafx.scene.control.MenuItem;
  * The content of one context menu of keys. It lists what is common for its subject; the menu bar has the rest. Commands
  * that the tab does not offer are hidden. Confined to the FX thread.
  */
-final class KeyMenus {
+record KeyMenus(ShownCluster cluster, MenuItems factory, Actions actions, Texts texts) {
 
     enum Subject {
         KEY,
@@ -33,18 +32,6 @@ final class KeyMenus {
 
     /** What depends on the list in which the menu opens. */
     record Actions(MenuItem cut, MenuItem copy, MenuItem paste, Runnable openClicked, Runnable importIntoSelection) {}
-
-    private final ShownCluster cluster;
-    private final MenuItems factory;
-    private final Actions actions;
-    private final Texts texts;
-
-    KeyMenus(ShownCluster cluster, CommandTable commands, Actions actions, Texts texts) {
-        this.cluster = cluster;
-        this.actions = actions;
-        this.texts = texts;
-        factory = new MenuItems(texts, commands);
-    }
 
     ContextMenu of(Subject subject) {
         List<List<MenuItem>> groups = switch (subject) {

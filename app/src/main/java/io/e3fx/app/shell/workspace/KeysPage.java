@@ -28,7 +28,6 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
-import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
@@ -95,7 +94,7 @@ final class KeysPage implements AutoCloseable {
                 context);
         treePane = new TreePane(cluster, center, commands, search, operations, host.clipboard(), context);
         FirstV2Key.follow(page, center, commands, settingsStore);
-        details = createDetails(page, cluster, commands, keyCommands, panes::follow);
+        details = createDetails();
         waiting = new SimpleBooleanProperty(cluster.isStarting());
         // The page opens with a directory, so a layout with the Details pane would be discarded.
         ObservableValue<Boolean> hasDetails = waiting.flatMap(waits -> waits ? null : outage.replacesKeys())
@@ -108,17 +107,12 @@ final class KeysPage implements AutoCloseable {
         panes.drawer().addControl(split.detailsToggle(context.texts()));
     }
 
-    private static DetailsView createDetails(
-            Page page,
-            ClusterViewModel cluster,
-            CommandTable commands,
-            KeyCommands keyCommands,
-            Consumer<Link> follow) {
+    private DetailsView createDetails() {
         Texts texts = page.context().texts();
         DetailsView details = new DetailsView(
                 cluster.editor(),
                 texts,
-                ttlPane(page, cluster, follow),
+                ttlPane(),
                 cluster.session().pastRevisions().map(revisions -> {
                     Node showAll = Nodes.button(
                             Icon.HISTORY,
@@ -141,7 +135,7 @@ final class KeysPage implements AutoCloseable {
         return details;
     }
 
-    private static TtlPane ttlPane(Page page, ClusterViewModel cluster, Consumer<Link> follow) {
+    private TtlPane ttlPane() {
         PageContext context = page.context();
         TtlViewModel model = new TtlViewModel(
                 cluster.access(),
@@ -155,7 +149,7 @@ final class KeysPage implements AutoCloseable {
         cluster.session()
                 .leases()
                 .ifPresent(leases ->
-                        pane.showLeases(leases, context.background(), id -> follow.accept(new Link.Lease(id))));
+                        pane.showLeases(leases, context.background(), id -> panes.follow(new Link.Lease(id))));
         if (cluster.session().isSnapshot()) {
             pane.showStoredTtl();
         }
@@ -170,13 +164,10 @@ final class KeysPage implements AutoCloseable {
         cluster.editor().setListener(new SaveFeedback(page, center::focusValue));
         ValueCommands.register(commands, center.editor(), page.context().choices());
         operations.register(commands);
-        treePane.showDrafts(cluster.editor().draftKeysProperty());
-        treePane.showMarks(
-                cluster.bookmarks().pathsProperty(), cluster.watched().pathsProperty());
         tabs.register(commands, panes.drawer(), center::focusValue);
         commands.on(AppCommand.EDIT, () -> center.edit(commands))
                 .on(AppCommand.SAVE, center.editor()::save)
-                .toggle(AppCommand.COMPARE, center.editor().comparingProperty(), center::toggleComparison)
+                .toggle(AppCommand.COMPARE, center.editor().comparingProperty(), center.editor()::toggleComparison)
                 .on(AppCommand.REVERT, cluster.editor()::revert)
                 .on(AppCommand.FOCUS_TREE, this::focusKeys)
                 .on(AppCommand.FOCUS_EDITOR, center::focusValue)

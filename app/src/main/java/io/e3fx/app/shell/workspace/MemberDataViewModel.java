@@ -9,8 +9,6 @@ import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
 import java.util.Optional;
 import java.util.function.Consumer;
-import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
 /** Shows one member's local, possibly stale keys until the cluster has a quorum again. Confined to the FX thread. */
@@ -19,20 +17,16 @@ final class MemberDataViewModel {
     private final ShownCluster cluster;
     private final Latest reads;
     private final Consumer<EtcdException> failed;
-    private final ReadOnlyObjectWrapper<Optional<MemberData>> shown = new ReadOnlyObjectWrapper<>();
 
     MemberDataViewModel(ShownCluster cluster, Background background, Consumer<EtcdException> failed) {
         this.cluster = cluster;
         this.reads = new Latest(background);
         this.failed = failed;
-        shown.bind(cluster.sourceProperty()
-                .map(source ->
-                        source instanceof KeySource.Member(MemberData data) ? Optional.of(data) : Optional.empty()));
     }
 
     /** The member data being displayed; empty while the page shows data that a quorum has confirmed. */
-    ReadOnlyObjectProperty<Optional<MemberData>> shownProperty() {
-        return shown.getReadOnlyProperty();
+    Optional<MemberData> shown() {
+        return cluster.source() instanceof KeySource.Member(MemberData data) ? Optional.of(data) : Optional.empty();
     }
 
     /** Whether {@link #show} is available: the cluster has no quorum, and the session can read a member's data. */
@@ -61,10 +55,10 @@ final class MemberDataViewModel {
     private void accept(ConnectionStatus status) {
         if (status.isConnected()) {
             reads.cancel();
-            if (shown.get().isPresent()) {
+            if (shown().isPresent()) {
                 cluster.readLive();
             }
-        } else if (status.endpoint().isEmpty() && shown.get().isEmpty() && isOffered()) {
+        } else if (status.endpoint().isEmpty() && shown().isEmpty() && isOffered()) {
             show();
         }
     }

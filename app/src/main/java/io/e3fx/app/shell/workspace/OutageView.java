@@ -188,7 +188,7 @@ final class OutageView {
         if (now.isDifferentCluster() && !cluster.memberActions().isLocal()) {
             return new Outage(tone, "stale.other", withAddresses(message), Remedy.SWITCH, Remedy.EDIT);
         }
-        Optional<MemberData> shown = memberData.shownProperty().get();
+        Optional<MemberData> shown = memberData.shown();
         if (shown.isPresent()) {
             String source = texts.get(
                     "stale.memberData.source",
@@ -245,7 +245,7 @@ final class OutageView {
         cluster.session().access().via().ifPresent(ProcessTunnel::retry);
         cluster.session().reconnect();
         cluster.session().retryNow();
-        if (memberData.shownProperty().get().isPresent()) {
+        if (memberData.shown().isPresent()) {
             memberData.show();
         }
     }

@@ -14,17 +14,7 @@ import java.util.stream.Stream;
 import javafx.stage.Window;
 
 /** Asks before an action interrupts the running tasks of some tabs. Confined to the FX thread. */
-public final class RunningTasks {
-
-    private final Window owner;
-    private final Function<ShownCluster, String> title;
-    private final PageContext context;
-
-    public RunningTasks(Window owner, Function<ShownCluster, String> title, PageContext context) {
-        this.owner = owner;
-        this.title = title;
-        this.context = context;
-    }
+public record RunningTasks(Window owner, Function<ShownCluster, String> title, PageContext context) {
 
     public void beforeQuitting(List<ClusterPages> tabs, Runnable quit) {
         confirm("tasks.quit", tabs, quit);

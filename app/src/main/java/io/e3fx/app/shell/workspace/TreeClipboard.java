@@ -25,13 +25,9 @@ public final class TreeClipboard {
         return held.isEmpty() && !ClipboardText.isPresent();
     }
 
-    static String text() {
-        return ClipboardText.read();
-    }
-
     /** Notes that the system clipboard now stands for the held keys. They are dropped once it has changed. */
     void rememberText() {
-        heldText = text();
+        heldText = ClipboardText.read();
     }
 
     void hold(SelectedKeys selection, TreeDrops.Kind kind) {
@@ -45,7 +41,7 @@ public final class TreeClipboard {
 
     /** Returns the keys to paste into a cluster. Cut keys can be moved only once. */
     Optional<CopiedKeys> takeFor(ShownCluster target) {
-        Optional<CopiedKeys> taken = held.filter(_ -> heldText.equals(text()));
+        Optional<CopiedKeys> taken = held.filter(_ -> heldText.equals(ClipboardText.read()));
         held = taken.filter(keys -> !keys.movesWithin(target));
         return taken;
     }

@@ -12,6 +12,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.shell.workspace.KeyMenus.Subject;
+import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
@@ -149,7 +150,8 @@ final class TreeMenu {
 
     private void show(Node list, double screenX, double screenY) {
         ContextMenu popup = popups.computeIfAbsent(
-                subject(), subject -> new KeyMenus(cluster, commands, actions(), texts).of(subject));
+                subject(),
+                subject -> new KeyMenus(cluster, new MenuItems(texts, commands), actions(), texts).of(subject));
         hasNothingToCopy.set(cluster.selection().paths().stream().allMatch(TreePath::isRoot));
         hasNothingToPaste.set(clipboard.isEmpty());
         MenuItems.hideRedundantItems(popup.getItems());
@@ -177,7 +179,7 @@ final class TreeMenu {
                 .takeFor(cluster)
                 .ifPresentOrElse(
                         keys -> operations.paste(keys, directory),
-                        () -> operations.paste(TreeClipboard.text(), directory));
+                        () -> operations.paste(ClipboardText.read(), directory));
     }
 
     /** Other programs get the rows of a table, and otherwise the paths. */

@@ -10,18 +10,13 @@ import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.PageContext;
-import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.text.InputMethods;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
-import java.util.List;
-import java.util.Set;
-import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
@@ -49,7 +44,7 @@ final class TreePane extends BorderPane implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     TreePane(
-            ShownCluster cluster,
+            ClusterViewModel cluster,
             CenterPane center,
             CommandTable commands,
             SearchTool search,
@@ -65,6 +60,9 @@ final class TreePane extends BorderPane implements AutoCloseable {
         setMinWidth(200);
         tree = new KeyTreeView(model, texts, context.clock());
         tree.setDrops(drops);
+        tree.bind(KeyTreeView.Flag.DRAFT, cluster.editor().draftKeysProperty());
+        tree.bind(KeyTreeView.Flag.BOOKMARK, cluster.bookmarks().pathsProperty());
+        tree.bind(KeyTreeView.Flag.WATCHED, cluster.watched().pathsProperty());
         tree.setOpener(_ -> commands.run(AppCommand.OPEN_IN_TAB));
         boolean hasDirectories = cluster.session().has(Trait.DIRECTORIES);
         menu = new TreeMenu(tree, cluster, commands, drops, clipboard, texts);
@@ -117,17 +115,6 @@ final class TreePane extends BorderPane implements AutoCloseable {
         InputMethods.enable(tree.control(), () -> tree.localToScreen(0, 0), this::composed);
         ChangesTool.bindShortcuts(tree, commands);
         ChangesTool.bindShortcuts(search.results(), commands);
-    }
-
-    /** Marks the keys that have unsaved edits. */
-    void showDrafts(ObservableValue<Set<TreePath>> keys) {
-        tree.bind(KeyTreeView.Flag.DRAFT, keys);
-    }
-
-    /** Marks the bookmarked and the watched keys and directories. */
-    void showMarks(ObservableValue<List<TreePath>> bookmarks, ObservableValue<List<TreePath>> watched) {
-        tree.bind(KeyTreeView.Flag.BOOKMARK, bookmarks);
-        tree.bind(KeyTreeView.Flag.WATCHED, watched);
     }
 
     /**

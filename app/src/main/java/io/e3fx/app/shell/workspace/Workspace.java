@@ -72,12 +72,9 @@ public final class Workspace extends BorderPane implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
 
     private Workspace(
-            ClusterViewModel cluster,
-            ObservableValue<KeyCounts> counts,
-            SettingsStore settingsStore,
-            PageContext context,
-            PagesHost host) {
+            ClusterViewModel cluster, ObservableValue<KeyCounts> counts, SettingsStore settingsStore, PagesHost host) {
         this.cluster = cluster;
+        PageContext context = cluster.context();
         this.texts = context.texts();
         this.settingsStore = settingsStore;
         permissions = new WritePermissions(cluster, context.background());
@@ -113,12 +110,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
      * {@link #connect} is called. Closing the page also closes {@code cluster}.
      */
     public static Workspace open(
-            ClusterViewModel cluster,
-            ObservableValue<KeyCounts> counts,
-            SettingsStore settingsStore,
-            PageContext context,
-            PagesHost host) {
-        Workspace workspace = new Workspace(cluster, counts, settingsStore, context, host);
+            ClusterViewModel cluster, ObservableValue<KeyCounts> counts, SettingsStore settingsStore, PagesHost host) {
+        Workspace workspace = new Workspace(cluster, counts, settingsStore, host);
         workspace.layOut(host);
         workspace.register(host);
         workspace.followCluster();
@@ -271,11 +264,6 @@ public final class Workspace extends BorderPane implements AutoCloseable {
 
     ToolPanes panes() {
         return panes;
-    }
-
-    /** Switches to the page that {@code other} is showing. */
-    void showSameAs(Workspace other) {
-        panes.showSameAs(other.panes);
     }
 
     /** Focuses the key tree if the Keys page is shown, and otherwise the navigation rail. */

@@ -26,6 +26,7 @@ import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
+import javafx.scene.control.TablePosition;
 import javafx.scene.control.TableView;
 import javafx.scene.control.Tooltip;
 import javafx.scene.control.skin.VirtualFlow;
@@ -43,6 +44,9 @@ public final class Table<T> extends TableView<T> {
 
     /** While the table scrolls sideways, one column must not fill the view. */
     private static final double MAX_SCROLLED_WIDTH = 280;
+
+    /** The property in which JavaFX keeps the index of the row from which Shift extends the selection. */
+    private static final String ANCHOR = "anchor";
 
     private final Controls ui;
     private final EmptyState empty = new EmptyState();
@@ -236,6 +240,7 @@ public final class Table<T> extends TableView<T> {
             return;
         }
         Set<Object> kept = selection.get().stream().map(identity).collect(Collectors.toSet());
+        Optional<?> anchor = anchor().map(identity);
         isReplacing = true;
         getItems().setAll(rows);
         getSelectionModel().clearSelection();
@@ -249,8 +254,16 @@ public final class Table<T> extends TableView<T> {
             getSelectionModel()
                     .select(selected().map(identity).flatMap(this::find).orElse(rows.get(same[0])));
         }
+        getProperties().remove(ANCHOR);
+        anchor.flatMap(this::find)
+                .ifPresent(row -> getProperties().put(ANCHOR, new TablePosition<>(this, rows.indexOf(row), null)));
         isReplacing = false;
         readSelection();
+    }
+
+    private Optional<T> anchor() {
+        int row = getProperties().get(ANCHOR) instanceof TablePosition<?, ?> position ? position.getRow() : -1;
+        return row >= 0 && row < getItems().size() ? Optional.of(getItems().get(row)) : Optional.empty();
     }
 
     /**

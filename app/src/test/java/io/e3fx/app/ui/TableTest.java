@@ -1,0 +1,73 @@
+package io.e3fx.app.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.SelectionMode;
+import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+@ExtendWith(FxExtension.class)
+class TableTest {
+
+    private Table<String> table;
+
+    @Start
+    void start(Stage stage) {
+        table = new Controls(Texts.load(), "leases").<String>table("list", "keys");
+        table.column("attached", 200, row -> row).getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
+        table.setRows(List.of("b", "c", "d", "e"));
+        stage.setScene(new Scene(table, 300, 400));
+        stage.show();
+    }
+
+    @Test
+    void shiftClickExtendsFromTheClickedRowAfterRowsHaveMoved(FxRobot robot) {
+        robot.clickOn("c");
+        robot.interact(() -> table.setRows(List.of("a", "b", "c", "d", "e")));
+        shiftClick(robot, "e");
+        assertThat(FxExtension.onFx(table.selectionProperty()::get)).containsExactly("c", "d", "e");
+
+        robot.interact(() -> table.setRows(List.of("c", "d", "e")));
+        shiftClick(robot, "d");
+        assertThat(FxExtension.onFx(table.selectionProperty()::get)).containsExactly("c", "d");
+    }
+
+    private static void shiftClick(FxRobot robot, String row) {
+        FxExtension.flush();
+        // The headless robot's clicks have no modifiers.
+        Node cell = robot.lookup(row).query();
+        robot.interact(() -> {
+            Point2D at = cell.localToScene(5, 5);
+            for (var type : List.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED)) {
+                cell.fireEvent(new MouseEvent(
+                        type,
+                        at.getX(),
+                        at.getY(),
+                        0,
+                        0,
+                        MouseButton.PRIMARY,
+                        1,
+                        true,
+                        false,
+                        false,
+                        false,
+                        true,
+                        false,
+                        false,
+                        false,
+                        false,
+                        true,
+                        null));
+            }
+        });
+    }
+}

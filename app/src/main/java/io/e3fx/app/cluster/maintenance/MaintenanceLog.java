@@ -24,6 +24,7 @@ record MaintenanceLog(Action action, String subject, List<Defragmented> done, Te
             case Outcome.Cancelled _ when Thread.currentThread().isInterrupted() -> ChangeResult.Outcome.UNKNOWN;
             case Outcome.Cancelled _ -> done.isEmpty() ? ChangeResult.Outcome.UNCHANGED : ChangeResult.Outcome.PARTIAL;
             case Outcome.Unreachable _,
+                    Outcome.AlreadyCompacted _,
                     Outcome.Checked _,
                     Outcome.NotWritten _,
                     Outcome.Saved _,

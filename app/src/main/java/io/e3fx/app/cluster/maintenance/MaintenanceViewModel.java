@@ -428,6 +428,7 @@ final class MaintenanceViewModel {
                 .toList());
         return switch (result) {
             case Outcome.Done _ -> texts.join(done.get(), skipped);
+            case Outcome.AlreadyCompacted _ -> texts.get("maintenance.COMPACT.already");
             case Outcome.Saved(Path file, String member, long revision, OptionalLong keyCount, boolean isCurrent) ->
                 texts.join(
                         texts.get(

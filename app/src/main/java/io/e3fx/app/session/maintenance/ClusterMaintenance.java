@@ -39,6 +39,9 @@ public final class ClusterMaintenance {
 
         record Done() implements Outcome {}
 
+        /** Nothing was done, because the history is already compacted up to the revision, or further. */
+        record AlreadyCompacted() implements Outcome {}
+
         record Checked(Finding finding) implements Outcome {}
 
         /** The user cancelled the operation. */
@@ -101,7 +104,7 @@ public final class ClusterMaintenance {
         this.maintenance = maintenance;
     }
 
-    /** Compacts the history before the given revision. Also succeeds if it is already compacted. */
+    /** Compacts the history before the given revision. */
     public Outcome compact(long index) throws EtcdException {
         return run(() -> {
             try {
@@ -110,6 +113,7 @@ public final class ClusterMaintenance {
                 if (!rejected.is(Reason.COMPACTED)) {
                     throw rejected;
                 }
+                return new Outcome.AlreadyCompacted();
             }
             return new Outcome.Done();
         });

@@ -90,6 +90,16 @@ class MaintenanceViewModelTest {
                         "up to revision 12 APPLIED", "etcd1 → etcd2 APPLIED", "etcd2, etcd1 APPLIED", "etcd2 PARTIAL");
     }
 
+    @Test
+    void compactingACompactedRevisionChangesNothing(FxRobot robot) {
+        createModel(robot);
+        robot.interact(() -> model.compact(12));
+        robot.interact(() -> model.compact(12));
+
+        assertThat(lines).containsExactly("up to revision 12 APPLIED", "up to revision 12 UNCHANGED");
+        assertThat(FxExtension.onFx(model.outcomeProperty()::get)).contains("already compacted");
+    }
+
     private void createModel(FxRobot robot) {
         ObservedCluster cluster = new ObservedCluster(
                 List.of(

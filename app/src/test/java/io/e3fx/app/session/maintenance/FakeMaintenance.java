@@ -107,6 +107,9 @@ public final class FakeMaintenance implements Maintenance, ClusterMaintenance.Qu
     @Override
     public void compact(long index) throws EtcdException {
         check();
+        if (done.contains("compact " + index)) {
+            throw new RejectedException(EtcdError.of(Reason.COMPACTED, 400, "compacted"));
+        }
         done.add("compact " + index);
     }
 

@@ -106,7 +106,7 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
                 Supplier<ClusterPages> next =
                         () -> factory.create(old.access().withSeparator(separator), cluster.members());
                 Runnable replace = () -> tabs.runningTasks().beforeReconnecting(old, () -> tabs.replace(old, next));
-                if (old.all().stream().anyMatch(LocalTabs::hasUndoHistory)) {
+                if (old.all().stream().anyMatch(Workspace::hasUndoHistory)) {
                     new Form(host.window(), Icon.WARNING, context.texts(), "newSeparator", cluster.name())
                             .destructive()
                             .confirm(replace);
@@ -115,10 +115,6 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
                 }
             }
         }
-    }
-
-    private static boolean hasUndoHistory(Workspace page) {
-        return !page.cluster().changes().journalProperty().get().entries().isEmpty();
     }
 
     @Override

@@ -114,10 +114,6 @@ public final class UndoViewModel implements AutoCloseable {
         return keys;
     }
 
-    Background background() {
-        return background;
-    }
-
     public ReadOnlyObjectProperty<Journal> journalProperty() {
         return journal.getReadOnlyProperty();
     }

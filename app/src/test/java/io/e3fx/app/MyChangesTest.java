@@ -163,9 +163,32 @@ class MyChangesTest extends KitWindow {
         driver.expect("the stop", () -> driver.isUsable("#changes-continue"));
         assertThat(driver.shows(Texts.number(cluster.entries().size()) + " of 2,000"))
                 .isTrue();
+        assertThat(driver.hasFocus("#changes-table")).isTrue();
         driver.click("#changes-continue");
 
         driver.expect("all keys", () -> cluster.entries().size() == 2000);
+    }
+
+    @Test
+    void rowSuggestsNoKeyThatWasNotWritten() {
+        importKeys(List.of("/app/db/host", "/app/name"));
+        driver.open("changes");
+
+        assertThat(driver.shows("2 keys in /app/: db/host, name")).isTrue();
+    }
+
+    @Test
+    void rowCountsAMovedKeyOnce() {
+        List.of("/jobs/1", "/jobs/2").forEach(key -> put(key, "old"));
+        connect();
+        driver.reveal("/jobs");
+        driver.choose(AppCommand.RENAME);
+        driver.enter("#transfer-place", "/done");
+        driver.click("#dialog-action");
+        driver.click("#dialog-action");
+        driver.open("changes");
+
+        assertThat(driver.showsPartly("/done: 2 keys")).isTrue();
     }
 
     @Test
@@ -184,6 +207,7 @@ class MyChangesTest extends KitWindow {
         assertThat(copied().lines())
                 .hasSize(3)
                 .anyMatch(line -> line.endsWith("Import  /  2 keys  Applied  revision 4"));
+        assertThat(driver.shows("/  2 keys")).isTrue();
         assertThat(driver.showsPartly("corrupt")).isFalse();
         assertThat(driver.showsPartly("the log lacks its keys")).isTrue();
         assertThat(driver.isUsable("#changes-restore")).isFalse();

@@ -40,6 +40,8 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.control.SelectionMode;
+import javafx.scene.control.TableColumn;
+import javafx.scene.control.TableView;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
@@ -53,6 +55,11 @@ final class ChangesView extends BorderPane {
 
     private static final double TIME_WIDTH = 90;
     private static final double DATE_AND_TIME_WIDTH = 170;
+    private static final double MAX_ACTION_WIDTH = 180;
+    private static final double STATE_WIDTH = 150;
+
+    /** Fits "20,000 of 50,000" beside Continue. */
+    private static final double STATE_AND_BUTTON_WIDTH = 225;
 
     private enum Period {
         TODAY,
@@ -63,6 +70,10 @@ final class ChangesView extends BorderPane {
     private record Shown(ChangeRow row, boolean canUndo, String state, Optional<Pass> unfinished, boolean isRunning) {
         boolean hasState() {
             return isRunning || !state.isEmpty();
+        }
+
+        boolean hasButton() {
+            return isRunning || unfinished.isPresent();
         }
     }
 
@@ -157,10 +168,10 @@ final class ChangesView extends BorderPane {
                     cell.setTextOverrun(isOneKey ? OverrunStyle.CENTER_ELLIPSIS : OverrunStyle.ELLIPSIS);
                 })
                 .atLeast(140)
-                .column("state", 190, Shown::state, this::decorateState)
-                .atLeast(170)
+                .column("state", STATE_WIDTH, Shown::state, this::decorateState)
                 .identifiedBy(shown -> shown.row().id())
                 .onDoubleClick(_ -> details.open());
+        table.getColumns().get(1).setMaxWidth(MAX_ACTION_WIDTH);
         table.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
         table.addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
     }
@@ -189,10 +200,21 @@ final class ChangesView extends BorderPane {
         }
         shown.unfinished().ifPresent(pass -> {
             Button resume =
-                    ui.button("continue", () -> model.resumable(shown.row()).ifPresent(commands::resume), "row-action");
+                    rowButton("continue", () -> model.resumable(shown.row()).ifPresent(commands::resume));
             resume.setText(ui.texts().variant(pass.name()).get("changes.continue"));
             cell.setGraphic(resume);
         });
+    }
+
+    /** The button disappears once it is used, and would pass the focus on to Undo. */
+    private Button rowButton(String name, Runnable action) {
+        return ui.button(
+                name,
+                () -> {
+                    table.requestFocus();
+                    action.run();
+                },
+                "row-action");
     }
 
     private Node progress(ChangeRow row) {
@@ -204,7 +226,7 @@ final class ChangesView extends BorderPane {
                 .bind(state.map(now -> now.totalCount() == 0
                         ? ProgressBar.INDETERMINATE_PROGRESS
                         : (double) now.doneCount() / now.totalCount()));
-        Button stop = ui.button("stop", () -> tasks.cancel(row.task()), "row-action");
+        Button stop = rowButton("stop", () -> tasks.cancel(row.task()));
         stop.disableProperty().bind(state.map(Task.State.Running::isCancelling));
         return Nodes.row("task-line", bar, Nodes.unshrinkable(stop));
     }
@@ -230,14 +252,24 @@ final class ChangesView extends BorderPane {
         }
         boolean hasDates = !table.getItems().isEmpty()
                 && !isToday(table.getItems().getLast().row());
-        table.getColumns().getFirst().setMinWidth(hasDates ? DATE_AND_TIME_WIDTH : TIME_WIDTH);
-        table.getColumns().getFirst().setMaxWidth(hasDates ? DATE_AND_TIME_WIDTH : TIME_WIDTH);
+        boolean hasButtons = table.getItems().stream().anyMatch(Shown::hasButton);
+        fixWidth(table.getColumns().getFirst(), hasDates ? DATE_AND_TIME_WIDTH : TIME_WIDTH);
+        fixWidth(table.getColumns().getLast(), hasButtons ? STATE_AND_BUTTON_WIDTH : STATE_WIDTH);
         table.getColumns().getLast().setVisible(table.getItems().stream().anyMatch(Shown::hasState));
         table.empty().display(Icon.HISTORY, log.text("empty." + period.get()), log.text("empty.sentence", all.size()));
         copy.setDisable(table.getItems().isEmpty());
         problem.setText(
                 model.problem().map(found -> log.text("problem." + found)).orElse(""));
         showSelected();
+    }
+
+    private void fixWidth(TableColumn<Shown, ?> column, double width) {
+        if (column.getMaxWidth() != width) {
+            column.setMinWidth(width);
+            column.setMaxWidth(width);
+            // A table does not refit its other columns when the limits of one change.
+            var _ = table.getColumnResizePolicy().call(new TableView.ResizeFeatures<>(table, null, 0.0));
+        }
     }
 
     /** After an undo the selection stays on its change, so that Redo has the same target. */

@@ -55,36 +55,46 @@ record LineTexts(Texts texts, char separator, boolean isLocal) {
     String target(LoggedChange line) {
         WrittenKeys keys = line.keys();
         if (keys.count() <= 1 && keys.namesAll()) {
-            return withSubject(line, names(keys));
+            return fields(withSubject(line, names(keys)), count(line));
         }
         int start = keys.prefix().size() > 1 ? keys.prefix().size() : 0;
         String relative = keys.named().stream()
                 .map(key -> key.bytes().slice(start, key.bytes().size()).toString())
                 .collect(Collectors.joining(", "));
-        if (keys.count() <= MAX_UNCOUNTED && keys.namesAll()) {
+        // In "/app/db/host, name", the second key would seem to be in /app/db.
+        boolean isPlain = start == 0 || relative.indexOf(separator) < 0;
+        if (keys.count() <= MAX_UNCOUNTED && keys.namesAll() && isPlain) {
             return withSubject(line, keys.prefix().slice(0, start) + relative);
         }
-        return withSubject(
-                line, text("keysIn", keys.count(), directory(keys), relative + (keys.namesAll() ? "" : ", …")));
+        // The names include both ends of a move, and v2 directories.
+        int count = line.keyCount() > 0 ? line.keyCount() : keys.count();
+        return withSubject(line, text("keysIn", count, directory(keys), relative + (keys.namesAll() ? "" : ", …")));
     }
 
     /** Has whole names, for which the reader can search. */
     String copied(LoggedChange line, String outcome) {
         WrittenKeys keys = line.keys();
-        boolean hasOnlyDirectory = keys.count() == 0 && OF_SELECTED_ROWS.contains(line.kind());
         String names = Stream.of(names(keys), more(keys))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" "));
-        return Stream.of(
-                        time(line, COPIED_TIME),
-                        line.user(),
-                        action(line),
-                        withSubject(line, names),
-                        line.keyCount() > (hasOnlyDirectory ? 0 : 1) ? text("keys", line.keyCount()) : "",
-                        outcome,
-                        revision(line))
-                .filter(field -> !field.isEmpty())
-                .collect(Collectors.joining("  "));
+        return fields(
+                time(line, COPIED_TIME),
+                line.user(),
+                action(line),
+                withSubject(line, names),
+                count(line),
+                outcome,
+                revision(line));
+    }
+
+    private static String fields(String... fields) {
+        return Stream.of(fields).filter(field -> !field.isEmpty()).collect(Collectors.joining("  "));
+    }
+
+    /** Empty if the line names its only key. */
+    private String count(LoggedChange line) {
+        boolean hasOnlyDirectory = line.keys().count() == 0 && OF_SELECTED_ROWS.contains(line.kind());
+        return line.keyCount() > (hasOnlyDirectory ? 0 : 1) ? text("keys", line.keyCount()) : "";
     }
 
     /** The subject of a move or copy of one key has all its names. */

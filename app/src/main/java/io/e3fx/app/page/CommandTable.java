@@ -1,5 +1,7 @@
 package io.e3fx.app.page;
 
+import io.e3fx.app.ui.Nodes;
+import io.e3fx.icons.Icon;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +16,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 
 /**
  * Holds each command's action and enabled state. A table belongs either to the window or to one cluster's page. Menus,
@@ -146,6 +149,11 @@ public final class CommandTable {
     public <N extends Node> N bind(AppCommand command, N control) {
         control.disableProperty().bind(enabledProperty(command).not());
         return control;
+    }
+
+    /** Creates a button that runs the command, and is disabled whenever that cannot run. */
+    public Button button(AppCommand command, Icon icon, String text, String... styleClasses) {
+        return bind(command, Nodes.button(icon, text, () -> run(command), styleClasses));
     }
 
     /** Returns why the command is denied: the first {@link #denyWhen} reason that currently applies. */

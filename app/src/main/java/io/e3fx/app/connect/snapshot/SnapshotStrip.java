@@ -88,9 +88,8 @@ public final class SnapshotStrip extends VBox {
     }
 
     private static Button button(Icon icon, AppCommand command, CommandTable commands, Texts texts) {
-        Button button = Nodes.button(icon, texts.get(command.textKey()), () -> commands.run(command), Styles.SMALL);
+        Button button = commands.button(command, icon, texts.get(command.textKey()), Styles.SMALL);
         button.setId("snapshot-" + command.name());
-        button.setMinWidth(USE_PREF_SIZE);
-        return commands.bind(command, button);
+        return Nodes.unshrinkable(button);
     }
 }

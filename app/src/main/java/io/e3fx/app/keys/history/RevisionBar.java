@@ -63,7 +63,8 @@ final class RevisionBar extends VBox {
                 () -> model.moveTo(model.stateProperty().get().oldest()));
         Button restore = button("restore", AppCommand.RESTORE_KEYS);
         restore.getStyleClass().add(Styles.ACCENT);
-        Button leave = button("leave", Icon.CLOSE, "travel.leave", () -> commands.run(AppCommand.BROWSE_REVISION));
+        Button leave = Nodes.button(
+                Icon.CLOSE, texts.get("travel.leave"), () -> commands.run(AppCommand.BROWSE_REVISION), Styles.SMALL);
         HBox position = new WrappingRow(
                 "control-group",
                 title,
@@ -72,7 +73,7 @@ final class RevisionBar extends VBox {
                 button("next", AppCommand.NEXT_CHANGE),
                 Nodes.grow(ui.named("slider", slider, Styles.SMALL)),
                 age,
-                leave);
+                ui.id("leave", Nodes.unshrinkable(leave)));
         Button deleted = button("deleted", AppCommand.DELETED);
         HBox changes = new WrappingRow(
                 "control-group", message, ui.id("further", searchFurther), oldest, Nodes.spacer(), deleted, restore);
@@ -107,17 +108,11 @@ final class RevisionBar extends VBox {
     }
 
     private Button button(String id, AppCommand command) {
-        Button button = button(id, command.icon().orElse(Icon.DELETE), command.textKey(), () -> commands.run(command));
-        button.disableProperty().bind(commands.enabledProperty(command).not());
+        String text = ui.texts().get(command.textKey());
+        Button button = commands.button(command, command.icon().orElse(Icon.DELETE), text, Styles.SMALL);
         command.shortcut()
                 .ifPresent(keys -> button.setTooltip(
                         new Tooltip(ui.text("ofSelection", Shortcuts.of(keys).getDisplayText()))));
-        return button;
-    }
-
-    private Button button(String id, Icon icon, String text, Runnable action) {
-        Button button = Nodes.button(icon, ui.texts().get(text), action, Styles.SMALL);
-        button.setMinWidth(USE_PREF_SIZE);
-        return ui.id(id, button);
+        return ui.id(id, Nodes.unshrinkable(button));
     }
 }

@@ -4,7 +4,6 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.SelectedKeys;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.ui.Latest;
-import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
@@ -18,7 +17,6 @@ import io.e3fx.keyspace.tree.ShownRevisions;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Function;
 
 /** Confirms and runs deletes, guarded by what the user was shown. Confined to the FX thread. */
@@ -80,46 +78,28 @@ public final class DeleteCommands {
         if (!page.safeguard().mayWrite()) {
             return;
         }
-        JournaledKeys keys =
-                operations.newEntry(Activity.WRITE, nodes.getFirst().path().toString());
-        DeleteDialog dialog =
-                new DeleteDialog(page.host().window(), nodes, shown, keys, page.context(), new DeleteDialog.Actions() {
-                    @Override
-                    public void deleted(KeyNode key) {
-                        operations.done(page.text("delete.done", key.path().toString()), keys.entryNumber());
-                    }
-
-                    @Override
-                    public OptionalLong revision() throws EtcdException, InterruptedException {
-                        return cluster.session().revision();
-                    }
-
-                    @Override
-                    public boolean isOutOfSpace() {
-                        return page.availability().isOutOfSpace();
-                    }
-
-                    @Override
-                    public boolean mayRejectGuards() {
-                        return page.availability().mayRejectGuardedDeletes();
-                    }
-
-                    @Override
-                    public void deleteAll(Plan plan, boolean isUnguarded) {
-                        Function<KeyAccess, Job> work = operations.applying(plan, /* ignoresQuota= */ false);
-                        Runnable delete = () -> operations.run(
-                                new TaskLabel(
-                                        Activity.DELETE,
-                                        KeyScope.subject(nodes.getFirst().path(), nodes.size())),
-                                plan.tally(),
-                                task -> work.apply(isUnguarded ? task.withUnguardedDeletes() : task),
-                                () -> {});
-                        page.safeguard().beforeWriting(plan.size().growth(), delete, delete);
-                    }
-                });
+        TreePath first = nodes.getFirst().path();
+        JournaledKeys keys = operations.newEntry(Activity.WRITE, first.toString());
+        DeleteDialog.Actions actions = new DeleteDialog.Actions(
+                () -> operations.done(page.text("delete.done", first.toString()), keys.entryNumber()),
+                (plan, isUnguarded) -> deleteAll(KeyScope.subject(first, nodes.size()), plan, isUnguarded),
+                cluster.session()::revision,
+                page.availability()::mayRejectGuardedDeletes,
+                page.availability()::isOutOfSpace);
+        DeleteDialog dialog = new DeleteDialog(page.host().window(), nodes, shown, keys, page.context(), actions);
         if (page.host().clusters().size() > 1) {
             dialog.nameCluster(page.host().title(cluster));
         }
         dialog.show();
+    }
+
+    private void deleteAll(String subject, Plan plan, boolean isUnguarded) {
+        Function<KeyAccess, Job> work = operations.applying(plan, /* ignoresQuota= */ false);
+        Runnable delete = () -> operations.run(
+                new TaskLabel(Activity.DELETE, subject),
+                plan.tally(),
+                task -> work.apply(isUnguarded ? task.withUnguardedDeletes() : task),
+                () -> {});
+        page.safeguard().beforeWriting(plan.size().growth(), delete, delete);
     }
 }

@@ -13,6 +13,7 @@ import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ChangeText;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Stored;
@@ -39,6 +40,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import javafx.scene.Node;
@@ -50,24 +52,24 @@ import javafx.stage.Window;
 /** Confirms a delete, showing the names and the number of the affected keys. */
 final class DeleteDialog extends RequestDialog {
 
-    interface Actions {
-        /** Called after a single key has been deleted. */
-        void deleted(KeyNode key);
+    /**
+     * What the dialog needs from its page.
+     *
+     * @param deleted runs after a single key has been deleted
+     * @param revision reads the current v3 revision; absent for v2
+     * @param mayRejectGuards whether the cluster may be too full to accept a guarded delete
+     * @param isOutOfSpace whether the cluster accepts deletes, but rejects the puts that would undo them
+     */
+    record Actions(
+            Runnable deleted,
+            DeleteAll deleteAll,
+            Retries.Call<OptionalLong> revision,
+            BooleanSupplier mayRejectGuards,
+            BooleanSupplier isOutOfSpace) {}
 
-        /** The current v3 revision; absent for v2. Blocks. */
-        OptionalLong revision() throws EtcdException, InterruptedException;
-
+    interface DeleteAll {
         /** Runs the confirmed plan as a task, and closes it. */
-        void deleteAll(Plan plan, boolean isUnguarded);
-
-        /** Whether the cluster may be too full to accept a guarded delete. */
-        boolean mayRejectGuards();
-
-        /**
-         * Whether the cluster is out of space. Such a cluster accepts deletes, but rejects the puts that would undo
-         * them.
-         */
-        boolean isOutOfSpace();
+        void run(Plan plan, boolean isUnguarded);
     }
 
     /** How often "Delete anyway" repeats its guarded delete for a key that keeps changing. */
@@ -138,7 +140,7 @@ final class DeleteDialog extends RequestDialog {
         unguarded.setText(texts.get("delete.unguarded"));
         unguardedOffer =
                 Nodes.column("field", unguarded, Nodes.paragraph(texts.get("delete.unguarded.meaning"), "remark"));
-        Nodes.show(unguardedOffer, actions.mayRejectGuards());
+        Nodes.show(unguardedOffer, actions.mayRejectGuards().getAsBoolean());
         // The usual sentence promises what only the guard can keep.
         Label unguardedMessage =
                 message(texts.join(texts.get("delete.unguarded.sentence"), texts.get("delete.noSpace")));
@@ -181,7 +183,8 @@ final class DeleteDialog extends RequestDialog {
         if (!isOneKey()) {
             owned = Optional.empty();
             close();
-            actions.deleteAll(oneTransaction.isSelected() ? plan.inOneTransaction() : plan, unguarded.isSelected());
+            actions.deleteAll()
+                    .run(oneTransaction.isSelected() ? plan.inOneTransaction() : plan, unguarded.isSelected());
             return;
         }
         action().setDisable(true);
@@ -238,7 +241,7 @@ final class DeleteDialog extends RequestDialog {
     }
 
     private String undoNote(String usual) {
-        return context.texts().get(actions.isOutOfSpace() ? "delete.noSpace" : usual);
+        return context.texts().get(actions.isOutOfSpace().getAsBoolean() ? "delete.noSpace" : usual);
     }
 
     private boolean isModifiedKey(KeyNode node) {
@@ -252,9 +255,7 @@ final class DeleteDialog extends RequestDialog {
     private void count() {
         message.setText(context.texts().get("delete.counting"));
         action().setDisable(true);
-        counting.request(actions::revision, this::countAt, failure -> {
-            message.setText(uncounted(failure));
-        });
+        counting.request(actions.revision(), this::countAt, failure -> message.setText(uncounted(failure)));
     }
 
     private void countAt(OptionalLong current) {
@@ -374,7 +375,7 @@ final class DeleteDialog extends RequestDialog {
         switch (result) {
             case WriteOutcome.Applied _ -> {
                 close();
-                actions.deleted(nodes.getFirst());
+                actions.deleted().run();
             }
             case WriteOutcome.Conflict conflict
             when conflict.current().orElse(null) instanceof KeyEntry current -> {

@@ -92,13 +92,10 @@ public final class ExperimentsTool implements Tool {
     private Node faults(CommandTable commands) {
         VBox faults = Nodes.column("experiment-faults", Nodes.paragraph(texts.get("clientFaults"), "remark"));
         for (AppCommand command : List.of(AppCommand.CLIENT_FAULT, AppCommand.HEAL_ALL)) {
-            Button button = Nodes.button(
-                    command.icon().orElseThrow(),
-                    page.text(command.textKey()),
-                    () -> commands.run(command),
-                    Styles.SMALL);
+            Button button =
+                    commands.button(command, command.icon().orElseThrow(), page.text(command.textKey()), Styles.SMALL);
             button.setId("experiments-" + command.name());
-            faults.getChildren().add(commands.bind(command, button));
+            faults.getChildren().add(button);
         }
         return faults;
     }

@@ -163,6 +163,6 @@ final class EmptyKeyspace extends VBox {
     }
 
     private Button button(Icon icon, AppCommand command, CommandTable commands) {
-        return commands.bind(command, Nodes.button(icon, texts.get(command.textKey()), () -> commands.run(command)));
+        return commands.button(command, icon, texts.get(command.textKey()));
     }
 }

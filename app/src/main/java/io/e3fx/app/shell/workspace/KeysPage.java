@@ -114,17 +114,13 @@ final class KeysPage implements AutoCloseable {
                 texts,
                 ttlPane(),
                 cluster.session().pastRevisions().map(revisions -> {
-                    Node showAll = Nodes.button(
-                            Icon.HISTORY,
-                            texts.get("details.history.all"),
-                            () -> commands.run(AppCommand.HISTORY),
-                            Styles.SMALL);
                     RecentHistoryPane pane = new RecentHistoryPane(
                             revisions,
                             cluster.writeTimes(),
                             page.context().values(),
                             keyCommands::showVersion,
-                            commands.bind(AppCommand.HISTORY, showAll));
+                            commands.button(
+                                    AppCommand.HISTORY, Icon.HISTORY, texts.get("details.history.all"), Styles.SMALL));
                     cluster.onWatchUpdates(_ -> pane.updateTimes());
                     return pane;
                 }),

@@ -76,13 +76,9 @@ final class TreePane extends BorderPane implements AutoCloseable {
         Button bookmarks = Nodes.iconButton(Icon.STAR, texts.get("search.bookmarks"), search::toggleBookmarks);
         bookmarks.setId("bookmarks");
 
-        Button travel = Nodes.button(
-                Icon.HISTORY,
-                texts.get(AppCommand.BROWSE_REVISION.textKey()),
-                () -> commands.run(AppCommand.BROWSE_REVISION),
-                Styles.SMALL,
-                Styles.FLAT);
-        commands.bind(AppCommand.BROWSE_REVISION, travel).setId("time-travel");
+        AppCommand browse = AppCommand.BROWSE_REVISION;
+        Button travel = commands.button(browse, Icon.HISTORY, texts.get(browse.textKey()), Styles.SMALL, Styles.FLAT);
+        travel.setId("time-travel");
         travel.setTooltip(new Tooltip(travel.getText()));
         travel.contentDisplayProperty()
                 .bind(widthProperty()

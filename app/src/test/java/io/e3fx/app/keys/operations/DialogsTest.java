@@ -219,8 +219,9 @@ class DialogsTest {
     void deleteButtonShowsFullKeyCount(FxRobot robot) {
         keys.putMany(5000, number -> "/d/" + number, "1");
         KeyNode directory = keys.node("/d").orElseThrow();
-        robot.interact(() ->
-                new DeleteDialog(stage, List.of(directory), ShownRevisions.NONE, keys, context, new Nothing()).show());
+        robot.interact(() -> new DeleteDialog(
+                        stage, List.of(directory), ShownRevisions.NONE, keys, context, actionsAt(OptionalLong.empty()))
+                .show());
         assertThat(robot.lookup("#dialog-action").queryButton().getText()).isEqualTo("Delete 5,000 keys");
         robot.interact(() -> assertThat(LayoutCheck.problemsOfAllWindows()).isEmpty());
     }
@@ -230,7 +231,7 @@ class DialogsTest {
         keys.use(ApiVersion.V3);
         keys.putMany(10_001, number -> "/d/" + number, "1");
         KeyNode directory = keys.node("/d").orElseThrow();
-        var actions = new Nothing(OptionalLong.of(Long.MAX_VALUE));
+        var actions = actionsAt(OptionalLong.of(Long.MAX_VALUE));
         robot.interact(
                 () -> new DeleteDialog(stage, List.of(directory), ShownRevisions.NONE, keys, context, actions).show());
         assertThat(robot.lookup("#delete-sentence").queryLabeled().getText())
@@ -254,8 +255,9 @@ class DialogsTest {
     void deleteButtonIsNeitherFocusedNorDefaultAfterKeysAreCounted(FxRobot robot) {
         keys.put("/d/a", "1");
         KeyNode directory = keys.node("/d").orElseThrow();
-        robot.interact(() ->
-                new DeleteDialog(stage, List.of(directory), ShownRevisions.NONE, keys, context, new Nothing()).show());
+        robot.interact(() -> new DeleteDialog(
+                        stage, List.of(directory), ShownRevisions.NONE, keys, context, actionsAt(OptionalLong.empty()))
+                .show());
         Button delete = robot.lookup("#dialog-action").queryButton();
         assertThat(delete.getText()).isEqualTo("Delete 1 key");
         assertThat(delete.isDefaultButton()).isFalse();
@@ -268,7 +270,9 @@ class DialogsTest {
         keys.put("/b", "1");
         List<KeyNode> both =
                 List.of(keys.node("/a").orElseThrow(), keys.node("/b").orElseThrow());
-        robot.interact(() -> new DeleteDialog(stage, both, ShownRevisions.NONE, keys, context, new Nothing()).show());
+        robot.interact(
+                () -> new DeleteDialog(stage, both, ShownRevisions.NONE, keys, context, actionsAt(OptionalLong.empty()))
+                        .show());
         assertThat(robot.lookup("#dialog-action").queryButton().getText()).isEqualTo("Delete 2 keys");
     }
 
@@ -335,31 +339,8 @@ class DialogsTest {
         return started;
     }
 
-    private record Nothing(OptionalLong current) implements DeleteDialog.Actions {
-        Nothing() {
-            this(OptionalLong.empty());
-        }
-
-        @Override
-        public void deleted(KeyNode key) {}
-
-        @Override
-        public OptionalLong revision() {
-            return current;
-        }
-
-        @Override
-        public boolean isOutOfSpace() {
-            return false;
-        }
-
-        @Override
-        public boolean mayRejectGuards() {
-            return false;
-        }
-
-        @Override
-        public void deleteAll(Plan plan, boolean isUnguarded) {}
+    private static DeleteDialog.Actions actionsAt(OptionalLong revision) {
+        return new DeleteDialog.Actions(() -> {}, (_, _) -> {}, () -> revision, () -> false, () -> false);
     }
 
     private ConnectionSettings access() {

@@ -32,8 +32,7 @@ public record LeasesTool(Page page) implements Tool {
     /** Adds the Leases page, or a placeholder if the API does not support leases. */
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        page.cluster()
-                .session()
+        page.session()
                 .leases()
                 .ifPresentOrElse(
                         leases -> add(leases, commands, panes),

@@ -82,10 +82,7 @@ final class LeasesView extends BorderPane {
         if (isLive) {
             table.column("left", 200, this::timeLeft, this::drawTimeLeft).atLeast(190);
         }
-        table.column(
-                        "granted",
-                        130,
-                        id -> text(id, lease -> page.context().texts().duration(lease.grantedTtl())))
+        table.column("granted", 130, id -> text(id, lease -> ui.texts().duration(lease.grantedTtl())))
                 .atLeast(120)
                 .hiddenBelow(isLive ? 690 : 500)
                 .column("keys", 70, id -> text(id, lease -> Texts.number(lease.keyCount())))
@@ -188,7 +185,7 @@ final class LeasesView extends BorderPane {
         typed.ifPresent(ttl -> page.gate()
                 .confirm(
                         Impact.NO_KEY,
-                        ui.text("grant.question", page.context().texts().duration(ttl)),
+                        ui.text("grant.question", ui.texts().duration(ttl)),
                         () -> grant(ttl, ttlField, problem)));
     }
 

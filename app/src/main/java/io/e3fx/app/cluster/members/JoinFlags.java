@@ -58,8 +58,7 @@ final class JoinFlags {
         Form form = page.form(Icon.TERMINAL, "membership.join", name(added));
         form.widen();
         form.add(area)
-                .paragraph(page.context()
-                        .texts()
+                .paragraph(ui.texts()
                         .join(
                                 quota.isEmpty() ? ui.text("join.quota") : "",
                                 added.isLearner() ? ui.text("join.learner") : ""))

@@ -323,8 +323,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                 showError(ui.text("conflict"));
                 read();
             }
-            case WriteOutcome.Rejected(var problem) ->
-                showError(page.context().failureMessages().apply(problem));
+            case WriteOutcome.Rejected(var problem) -> showError(page.describe(problem));
             case WriteOutcome.Unknown(var problem) -> showError(page.describe(problem));
         }
     }

@@ -60,7 +60,7 @@ abstract class PastDialog<R> extends RequestDialog {
                 page.text(name + ".action", 0),
                 page.text("run.close"));
         this.page = page;
-        ui = new Controls(page.context().texts(), name);
+        ui = page.controls(name);
         Controls shared = new Controls(ui.texts(), "past");
         latest = new Latest(page.context().background());
         leases = new FormerLeases(page);
@@ -93,7 +93,7 @@ abstract class PastDialog<R> extends RequestDialog {
                 message.setText(page.text("past.reading.count", count));
             }
         });
-        PastKeys past = page.cluster().session().past().orElseThrow().withProgress(showCount);
+        PastKeys past = page.session().past().orElseThrow().withProgress(showCount);
         latest.request(search(past, maxRevisions), this::show, this::showProblem);
     }
 
@@ -142,7 +142,7 @@ abstract class PastDialog<R> extends RequestDialog {
     }
 
     final void showFailure(EtcdException failure) {
-        showError(page.context().failureMessages().apply(failure));
+        showError(page.describe(failure));
         action().setDisable(true);
     }
 

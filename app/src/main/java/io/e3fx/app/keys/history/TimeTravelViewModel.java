@@ -315,7 +315,7 @@ final class TimeTravelViewModel {
                 log.failure()
                         .map(failure -> failure instanceof TooLargeException tooLarge
                                 ? texts.get("travel.tooMany", tooLarge.count())
-                                : page.context().failureMessages().apply(failure))
+                                : page.describe(failure))
                         .or(() -> log.coverage()
                                 .filter(read -> read.firstRevision() <= read.lastRevision())
                                 .map(read -> CoverageTexts.message(read, texts)))

@@ -4,8 +4,6 @@ import io.e3fx.app.keys.operations.Preview;
 import io.e3fx.app.keys.operations.PreviewDialog;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.formats.InvalidFileException;
@@ -41,8 +39,7 @@ final class DifferencesDialog extends PreviewDialog {
 
     private final ComparisonSide side;
     private final TreePlanner planner;
-    private final Texts texts;
-    private final Background background;
+    private final Page page;
     private final Start start;
     private final Scope initialScope;
     private final TextField directory = new TextField();
@@ -64,8 +61,7 @@ final class DifferencesDialog extends PreviewDialog {
                 page.context());
         this.side = side;
         this.planner = planner;
-        this.texts = page.context().texts();
-        background = page.context().background();
+        this.page = page;
         this.start = start;
         this.scope = scope;
         initialScope = scope;
@@ -107,7 +103,7 @@ final class DifferencesDialog extends PreviewDialog {
 
     @Override
     protected void preview() {
-        source().ifPresentOrElse(this::read, () -> fail(texts.get(side.name() + ".missing")));
+        source().ifPresentOrElse(this::read, () -> fail(page.text(side.name() + ".missing")));
     }
 
     private Optional<Source> source() {
@@ -117,7 +113,7 @@ final class DifferencesDialog extends PreviewDialog {
     @Override
     protected boolean onRead(Preview preview, RestoreHazards hazards) {
         if (side.moveDestination(preview.differences())) {
-            background.execute(preview.differences()::close);
+            page.context().background().execute(preview.differences()::close);
             preview();
             return true;
         }
@@ -133,7 +129,7 @@ final class DifferencesDialog extends PreviewDialog {
     @Override
     protected void start(Plan plan) {
         List<String> puts = losses.names().getOrDefault(Loss.PUT, List.of());
-        String omitted = puts.isEmpty() ? "" : texts.get("puts.result", losses.count(Loss.PUT), puts.getFirst());
+        String omitted = puts.isEmpty() ? "" : page.text("puts.result", losses.count(Loss.PUT), puts.getFirst());
         start.accept(side.subject(directory.getText().strip()), plan, omitted);
     }
 
@@ -141,7 +137,7 @@ final class DifferencesDialog extends PreviewDialog {
     protected String actionText(KeyTally selected) {
         int updated = selected.count(KeyTally.Effect.UPDATE);
         return side.isFixed() && selected.count(KeyTally.Effect.DELETE) == 0
-                ? texts.get("restoreKeys.action", selected.count(KeyTally.Effect.CREATE) + updated, updated)
+                ? page.text("restoreKeys.action", selected.count(KeyTally.Effect.CREATE) + updated, updated)
                 : super.actionText(selected);
     }
 

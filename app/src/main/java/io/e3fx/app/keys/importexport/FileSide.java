@@ -96,15 +96,16 @@ final class FileSide implements ComparisonSide {
         cluster = page.cluster();
         exports = page.host().recentExports().get();
         texts = page.context().texts();
+        Controls ui = page.controls("import");
         ConnectionSettings access = page.session().access();
         naming = new KeyNaming(access.has(Trait.TEXT_PATHS), access.separator());
         Window owner = page.host().window();
         relativeNames = RequestDialog.message(texts.get("import.relative", String.valueOf(naming.separator())));
-        setsTtls = new Controls(texts, "import").checkBox("ttls", false);
-        source = new SourceChoice(new Controls(texts, "import"));
+        setsTtls = ui.checkBox("ttls", false);
+        source = new SourceChoice(ui);
         pathField = new PathField("import-file", texts);
         options = new ReadOptionsField(pathField, texts);
-        browse = new Controls(texts, "import").named("browse", new SplitMenuButton());
+        browse = ui.named("browse", new SplitMenuButton());
         browse.setOnAction(_ -> choose(() -> pathField.openFile(owner, exports.folder())));
         browse.getItems()
                 .addAll(
@@ -112,7 +113,6 @@ final class FileSide implements ComparisonSide {
                         Nodes.menuItem(texts.get("import.clipboard"), this::readClipboard));
         pathField.textField().setPromptText(texts.get("import.file.prompt"));
         pathField.textField().setTooltip(new Tooltip(texts.get("import.kinds")));
-        Controls ui = new Controls(texts, "import");
         pathField.getChildren().add(browse);
         selectedDirectory = cluster.selectedDirectory();
         useSelected = ui.button("selected", () -> {});

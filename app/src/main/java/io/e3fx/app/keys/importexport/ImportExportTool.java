@@ -25,6 +25,7 @@ import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.tree.Transfer;
@@ -98,8 +99,7 @@ public final class ImportExportTool implements Tool {
             panes.showKeys();
             compare(link).preview();
         });
-        if (page.cluster().session().past().isPresent()
-                && !page.cluster().session().isSnapshot()) {
+        if (page.session().past().isPresent() && !page.session().isSnapshot()) {
             commands.on(AppCommand.RESTORE_KEYS, () -> showRestore(page.cluster(), pathsToRestore()));
         }
     }
@@ -180,7 +180,7 @@ public final class ImportExportTool implements Tool {
     private void export(KeyScope scope) {
         ExportViewModel model = new ExportViewModel(
                 scope.selection().committedKeys(),
-                page.cluster().session().access().separator(),
+                page.session().access().separator(),
                 page.context().background());
         if (page.session()
                 .snapshotSummary()
@@ -274,7 +274,7 @@ public final class ImportExportTool implements Tool {
     private DifferencesDialog show(ComparisonSide side, Scope scope, Activity activity) {
         TreePlanner planner = new TreePlanner(
                 page.cluster().access(),
-                OperationCommands.limits(),
+                OperationLimits.defaults(),
                 page.context().clock());
         DifferencesDialog dialog = new DifferencesDialog(page, side, scope, planner, (subject, plan, omitted) -> {
             if (side.isFixed()) {

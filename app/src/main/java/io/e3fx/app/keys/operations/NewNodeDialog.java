@@ -22,6 +22,7 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.LocalFiles;
+import io.e3fx.keyspace.plan.OperationLimits;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -202,7 +203,7 @@ public final class NewNodeDialog extends RequestDialog {
 
     /** Makes the file's bytes the value. */
     void load(Path file) {
-        int maxBytes = OperationCommands.limits().maxFileBytes();
+        int maxBytes = OperationLimits.defaults().maxFileBytes();
         context.background().run(() -> LocalFiles.read(file, maxBytes), this::useFileContent);
     }
 

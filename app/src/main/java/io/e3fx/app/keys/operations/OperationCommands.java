@@ -261,10 +261,6 @@ public final class OperationCommands implements TreeDrops {
         }
     }
 
-    public static OperationLimits limits() {
-        return LIMITS;
-    }
-
     private void showResult(TaskLabel label, TaskReport report, String omitted, long number) {
         String message = context.texts().join(texts.result(label, report), omitted);
         if (report.isAllDone() && omitted.isEmpty()) {

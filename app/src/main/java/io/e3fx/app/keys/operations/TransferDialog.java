@@ -12,6 +12,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
@@ -328,7 +329,7 @@ final class TransferDialog extends PreviewDialog {
     protected String describe(EtcdException failure) {
         return request.activity() == Activity.FILES && failure instanceof TooLargeException
                 ? context.texts()
-                        .get("files.tooMany", OperationCommands.limits().maxFiles())
+                        .get("files.tooMany", OperationLimits.defaults().maxFiles())
                 : computePlan.describe(failure, context);
     }
 

@@ -13,6 +13,7 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.disk.LazyList;
+import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
@@ -110,7 +111,7 @@ public record TtlCommands(Page page, OperationCommands operations) {
                 shown,
                 change,
                 notice,
-                OperationCommands.limits(),
+                OperationLimits.defaults(),
                 page.context().clock());
         page.safeguard()
                 .beforeDetaching(

@@ -97,10 +97,6 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
         this.written = new AtomicReference<>(WrittenKeys.NONE);
     }
 
-    private JournaledKeys(JournaledKeys base, KeyAccess keys, Optional<Target> target) {
-        this(base, keys, target, base.written);
-    }
-
     private JournaledKeys(
             JournaledKeys base, KeyAccess keys, Optional<Target> target, AtomicReference<WrittenKeys> written) {
         this.written = written;
@@ -136,18 +132,18 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
 
     @Override
     public JournaledKeys withRetries(BooleanSupplier isCancelled) {
-        return new JournaledKeys(this, keys.withRetries(isCancelled), target);
+        return new JournaledKeys(this, keys.withRetries(isCancelled), target, written);
     }
 
     @Override
     public BulkReads<KeyAccess> inBulk() {
         BulkReads<KeyAccess> bulk = keys.inBulk();
-        return bulk.through(new JournaledKeys(this, bulk.keys(), target));
+        return bulk.through(new JournaledKeys(this, bulk.keys(), target, written));
     }
 
     /** Returns a view of these keys that {@linkplain Mutation#allowsUnguardedDeletes allows unguarded deletes}. */
     public JournaledKeys withUnguardedDeletes() {
-        return new JournaledKeys(this, new UnguardedDeletes(keys), target);
+        return new JournaledKeys(this, new UnguardedDeletes(keys), target, written);
     }
 
     /** Returns a view of these keys that records all its writes as one journal entry. */
@@ -182,7 +178,7 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
      * existing entry instead.
      */
     KeyAccess unrecorded(TaskLabel.Activity activity) {
-        return new JournaledKeys(this, keys, Optional.of(new Target(UNRECORDED, new TaskLabel(activity, ""))));
+        return new JournaledKeys(this, keys, Optional.of(new Target(UNRECORDED, new TaskLabel(activity, ""))), written);
     }
 
     /**

@@ -10,7 +10,8 @@ public final class PastedText {
     private static final Pattern JSON_OR_CSV = Pattern.compile("\uFEFF?\\s*+(\\{\\s*+[\"}/]|\\[\\s*+[{\\]]|key,)");
 
     /** As in {@code ETCDCTL_API=3 etcdctl put a 1} or {@code k=a; etcdctl put $k 1}, which are commands. */
-    private static final String NO_COMMAND = "(?!(?:export )?(?:[A-Z_]++=|\\w++=\\S*(?:;| &&))[^\\n]*[ /]etcdctl )";
+    private static final String NO_COMMAND = "(?!(?:export )?(?:[A-Z_\\d]++=|[a-z]++_proxy=|\\w++=\\S*(?:;| &&))"
+            + "[^\\n]*[ /]etcdctl(?:\\.exe)?[\"']?[ \\t])";
 
     /** A value with escapes, exactly as {@link java.util.Properties} writes it. */
     private static final String ESCAPED =

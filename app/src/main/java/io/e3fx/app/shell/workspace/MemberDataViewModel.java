@@ -18,6 +18,9 @@ final class MemberDataViewModel {
     private final Latest reads;
     private final Consumer<EtcdException> failed;
 
+    /** Whether an attempt in this outage has shown that even a member's data needs a quorum, as a login does. */
+    private boolean needsQuorum;
+
     MemberDataViewModel(ShownCluster cluster, Background background, Consumer<EtcdException> failed) {
         this.cluster = cluster;
         this.reads = new Latest(background);
@@ -29,9 +32,14 @@ final class MemberDataViewModel {
         return cluster.source() instanceof KeySource.Member(MemberData data) ? Optional.of(data) : Optional.empty();
     }
 
-    /** Whether {@link #show} is available: the cluster has no quorum, and the session can read a member's data. */
+    /** Whether the user may ask for {@link #show}. A page that has never been connected tries it unasked. */
     boolean isOffered() {
+        return isAvailable() && cluster.statusProperty().get().endpoint().isPresent();
+    }
+
+    private boolean isAvailable() {
         return cluster.statusProperty().get().lacksQuorum()
+                && !needsQuorum
                 && cluster.session().memberData().isPresent();
     }
 
@@ -39,8 +47,13 @@ final class MemberDataViewModel {
     void show() {
         cluster.session()
                 .memberData()
-                .ifPresent(source ->
-                        reads.request(source::newest, data -> cluster.readFrom(new KeySource.Member(data)), failed));
+                .ifPresent(source -> reads.request(
+                        source::newest, data -> cluster.readFrom(new KeySource.Member(data)), this::fail));
+    }
+
+    private void fail(EtcdException failure) {
+        needsQuorum = failure.is(EtcdException.Reason.NO_QUORUM);
+        failed.accept(failure);
     }
 
     /**
@@ -55,10 +68,11 @@ final class MemberDataViewModel {
     private void accept(ConnectionStatus status) {
         if (status.isConnected()) {
             reads.cancel();
+            needsQuorum = false;
             if (shown().isPresent()) {
                 cluster.readLive();
             }
-        } else if (status.endpoint().isEmpty() && shown().isEmpty() && isOffered()) {
+        } else if (status.endpoint().isEmpty() && shown().isEmpty() && isAvailable()) {
             show();
         }
     }

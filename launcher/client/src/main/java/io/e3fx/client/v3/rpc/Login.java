@@ -5,11 +5,13 @@ import io.e3fx.client.OtherClusterException;
 import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureCause;
+import io.e3fx.client.transport.NoResponseException;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.messages.AuthenticateRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +41,9 @@ final class Login {
 
     /** Allows one login at a time at each member. Taken before {@link #lock}. */
     private final Map<Endpoint, ReentrantLock> memberLocks = new ConcurrentHashMap<>();
+
+    /** Why the last login at each member has failed. The requests that have waited for it share that failure. */
+    private final Map<Endpoint, Exception> lastFailures = new ConcurrentHashMap<>();
 
     private Optional<String> token = Optional.empty();
     private boolean isNeeded = true;
@@ -70,6 +75,7 @@ final class Login {
             }
         }
         ReentrantLock memberLock = memberLocks.computeIfAbsent(endpoint, _ -> new ReentrantLock());
+        Exception earlier = lastFailures.get(endpoint);
         memberLock.lockInterruptibly();
         try {
             var _ = clock.await(
@@ -80,7 +86,15 @@ final class Login {
                     return token;
                 }
             }
-            return authenticate(endpoint, user.orElseThrow());
+            Exception last = lastFailures.get(endpoint);
+            return switch (Objects.equals(last, earlier) ? null : last) {
+                case GrpcException failure -> throw failure;
+                case NoResponseException failure -> throw failure;
+                case null, default -> authenticate(endpoint, user.orElseThrow());
+            };
+        } catch (GrpcException | NoResponseException failure) {
+            lastFailures.put(endpoint, failure);
+            throw failure;
         } finally {
             if (lock.isHeldByCurrentThread()) {
                 lock.unlock();

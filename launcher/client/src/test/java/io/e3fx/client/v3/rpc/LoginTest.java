@@ -13,6 +13,9 @@ import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,6 +98,22 @@ class LoginTest {
         assertThat(timeToFail(ClientLimits.defaults().withTimeouts(SECOND, SECOND)))
                 .hasSeconds(11);
         assertThat(takeLoginCount()).isEqualTo(2);
+    }
+
+    @Test
+    void requestsThatWaitForALoginShareItsFailure() {
+        hashFor(Duration.ofMinutes(1));
+        V3Client shared = clientWith(ClientLimits.defaults().withStrictTimeouts(SECOND, SECOND));
+
+        List<Future<?>> requests = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            requests.add(kit.clock().executor("request").submit(shared::confirm));
+        }
+        kit.clock().advance(Duration.ofSeconds(20));
+
+        assertThat(requests)
+                .allSatisfy(request -> assertThat(request.exceptionNow()).isInstanceOf(UnavailableException.class));
+        assertThat(takeLoginCount()).isOne();
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.e3fx.app.ui;
 
 import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.icons.Icon;
-import io.e3fx.icons.IconView;
 import java.util.List;
 import java.util.Locale;
 import javafx.beans.property.ObjectProperty;
@@ -15,7 +14,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
@@ -31,12 +29,27 @@ public final class Banner extends HBox {
     public enum Tone {
         INFO,
         WARNING,
-        DANGER
+        DANGER;
+
+        public Icon icon() {
+            return switch (this) {
+                case INFO -> Icon.INFO;
+                case WARNING -> Icon.WARNING;
+                case DANGER -> Icon.ERROR;
+            };
+        }
+
+        /** Gives the node the style class of this tone, in place of that of another. */
+        public void applyTo(Node node) {
+            for (Tone each : values()) {
+                Nodes.toggleStyleClass(node, each.name().toLowerCase(Locale.ROOT), each == this);
+            }
+        }
     }
 
     private final StackPane picture = new StackPane();
     private final Label title = Nodes.label("", "banner-title");
-    private final Label message = Nodes.label("", "banner-sentence");
+    private final Label message = Nodes.hiddenWhenEmpty(Nodes.label("", "banner-sentence"));
     private final HBox buttons = new HBox();
     private final VBox textBox = new VBox(title, message);
 
@@ -52,8 +65,7 @@ public final class Banner extends HBox {
         buttons.getStyleClass().add("banner-buttons");
         buttons.setMinWidth(USE_PREF_SIZE);
         textBox.setAlignment(Pos.CENTER_LEFT);
-        HBox.setHgrow(textBox, Priority.ALWAYS);
-        getChildren().addAll(picture, textBox, buttons);
+        getChildren().addAll(picture, Nodes.grow(textBox), buttons);
         widthProperty().map(width -> width.doubleValue() < NARROW).subscribe(_ -> arrange());
         setCompact(false);
         hide();
@@ -99,22 +111,11 @@ public final class Banner extends HBox {
             ShownErrors.log(newMessage);
         }
         this.tone.set(tone);
-        for (Tone each : Tone.values()) {
-            Nodes.toggleStyleClass(this, each.name().toLowerCase(Locale.ROOT), each == tone);
-        }
-        picture.getChildren()
-                .setAll(new IconView(
-                        switch (tone) {
-                            case INFO -> Icon.INFO;
-                            case WARNING -> Icon.WARNING;
-                            case DANGER -> Icon.ERROR;
-                        }));
+        tone.applyTo(this);
+        picture.getChildren().setAll(tone.icon().view());
         title.setText(newTitle);
         message.setText(newMessage);
-        Nodes.show(message, !newMessage.isEmpty());
-        if (!buttons.getChildren().equals(List.of(newButtons))) {
-            buttons.getChildren().setAll(newButtons);
-        }
+        Nodes.setChildren(buttons, List.of(newButtons));
         setAccessibleText((newTitle + "\n" + newMessage).strip());
         Nodes.show(this, true);
     }

@@ -102,7 +102,7 @@ public record Controls(Texts texts, String feature) {
     /** A wrapping label for a status or an error, which takes no space while it is empty. */
     public Label label(String name, String... styleClasses) {
         Label label = id(name, Nodes.paragraph("", styleClasses));
-        return Nodes.shownWhen(label, label.textProperty().isNotEmpty());
+        return Nodes.hiddenWhenEmpty(label);
     }
 
     public TextField input(String name, String prompt, String... styleClasses) {

@@ -41,9 +41,7 @@ public final class EmptyState extends VBox {
     public void display(Icon icon, String newTitle, String newMessage, Node... newButtons) {
         picture.getChildren().setAll(new IconView(icon));
         setTexts(newTitle, newMessage);
-        if (!buttons.getChildren().equals(List.of(newButtons))) {
-            buttons.getChildren().setAll(newButtons);
-        }
+        Nodes.setChildren(buttons, List.of(newButtons));
         for (Node button : newButtons) {
             ((Region) button).setMinWidth(USE_PREF_SIZE);
         }

@@ -13,11 +13,14 @@ import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.Toggle;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.control.ToggleGroup;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -102,6 +105,20 @@ public final class Nodes {
         item.setMnemonicParsing(false);
         item.setOnAction(_ -> action.run());
         return item;
+    }
+
+    /** A menu with one radio item per value, which shows and sets {@code selected}. */
+    public static <T> Menu choiceMenu(String title, List<T> values, Property<T> selected, Function<T, String> text) {
+        Menu menu = new Menu(title);
+        ToggleGroup group = new ToggleGroup();
+        for (T value : values) {
+            RadioMenuItem item = new RadioMenuItem(text.apply(value));
+            item.setToggleGroup(group);
+            item.setOnAction(_ -> selected.setValue(value));
+            selected.subscribe(now -> item.setSelected(now.equals(value)));
+            menu.getItems().add(item);
+        }
+        return menu;
     }
 
     /** Gives a menu item a tooltip, which also shows while the item is disabled, and which screen readers read. */
@@ -249,6 +266,18 @@ public final class Nodes {
         node.visibleProperty().bind(condition);
         node.managedProperty().bind(condition);
         return node;
+    }
+
+    /** Shows the label only while it has a text. */
+    public static Label hiddenWhenEmpty(Label label) {
+        return shownWhen(label, label.textProperty().isNotEmpty());
+    }
+
+    /** Replaces the children unless they are the same, because a node that is added again loses the focus and a press. */
+    public static void setChildren(Pane pane, List<? extends Node> children) {
+        if (!pane.getChildren().equals(children)) {
+            pane.getChildren().setAll(children);
+        }
     }
 
     /**

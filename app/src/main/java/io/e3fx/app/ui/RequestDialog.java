@@ -33,7 +33,7 @@ public abstract class RequestDialog {
     private static final int MAX_LISTED_PATHS = 6;
 
     private final Dialog<ButtonType> dialog;
-    private final Label problem = Nodes.paragraph("", "field-problem");
+    private final Label problem = Nodes.hiddenWhenEmpty(Nodes.paragraph("", "field-problem"));
     private final VBox content = Nodes.column("dialog-body");
     private final Subscriptions scope = new Subscriptions();
     private final Node head;
@@ -69,7 +69,6 @@ public abstract class RequestDialog {
         dialog.setOnHidden(_ -> scope.close());
         dialog.getDialogPane().getButtonTypes().setAll(actionType, cancelType);
         problem.setId("dialog-problem");
-        Nodes.show(problem, false);
 
         action = intercept(actionType, this::trySend);
         cancel = dialog.getDialogPane().lookupButton(cancelType);
@@ -311,7 +310,6 @@ public abstract class RequestDialog {
     protected final void showError(String message) {
         action.setDisable(false);
         problem.setText(message);
-        Nodes.show(problem, !message.isEmpty());
         if (problem.isVisible()) {
             ShownErrors.log(message);
             scrollToEnd();

@@ -3,6 +3,7 @@ package io.e3fx.app.ui;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.event.EventHandler;
@@ -43,6 +44,15 @@ public final class RowClicks<R> {
             Node view, Function<MouseEvent, Optional<R>> rowAt, BiConsumer<R, MouseEvent> onClick) {
         RowClicks<R> clicks = new RowClicks<>(rowAt, onClick);
         view.addEventFilter(MouseEvent.MOUSE_PRESSED, press -> clicks.pressed(view.getScene(), press));
+    }
+
+    /** Applies the rule to a JavaFX list or table, and opens the item of each double click. */
+    public static <T> void onDoubleClick(Node view, Consumer<T> open) {
+        RowClicks.<T>install(view, RowClicks::item, (item, click) -> {
+            if (click.getClickCount() == 2) {
+                open.accept(item);
+            }
+        });
     }
 
     /** Returns the item of the row that the event is aimed at, in a JavaFX list or table of such items. */

@@ -148,4 +148,9 @@ public final class Texts implements Messages {
         return NumberFormat.getIntegerInstance(Locale.getDefault(Locale.Category.FORMAT))
                 .format(number);
     }
+
+    /** Returns the text, or its first {@code maxChars} characters and an ellipsis. */
+    public static String truncated(String text, int maxChars) {
+        return text.length() > maxChars ? text.substring(0, maxChars) + "\u2026" : text;
+    }
 }

@@ -487,9 +487,6 @@ final class Search implements TreeSink {
         public void child(KeyNode child) {
             match(child);
         }
-
-        @Override
-        public void received(long bytes) {}
     }
 
     private static final class LimitException extends RuntimeException {

@@ -1,10 +1,9 @@
 package io.e3fx.app.keys.tabs;
 
+import io.e3fx.app.session.connection.FirstChild;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import java.util.HashSet;
 import java.util.Set;
@@ -68,29 +67,9 @@ public final class RestoredTabs {
 
     private boolean isGone(TreePath path) throws InterruptedException {
         try {
-            return access.list(path, new ExistenceProbe()).node().isEmpty();
-        } catch (ChildFoundException | EtcdException _) {
+            return !FirstChild.exists(access, path);
+        } catch (EtcdException _) {
             return false;
-        }
-    }
-
-    /** Aborts a listing at the first child, which proves that the directory exists. The full listing could be huge. */
-    private static final class ExistenceProbe implements Listing {
-        @Override
-        public void begin() {}
-
-        @Override
-        public void child(KeyNode child) {
-            throw new ChildFoundException();
-        }
-
-        @Override
-        public void received(long bytes) {}
-    }
-
-    private static final class ChildFoundException extends RuntimeException {
-        ChildFoundException() {
-            super("seen", null, false, false);
         }
     }
 }

@@ -190,8 +190,5 @@ final class RowPoll {
         public boolean isBackground() {
             return true;
         }
-
-        @Override
-        public void received(long bytes) {}
     }
 }

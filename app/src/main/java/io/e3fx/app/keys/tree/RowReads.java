@@ -98,9 +98,6 @@ final class RowReads {
                     accept(row.entry());
                 }
             }
-
-            @Override
-            public void received(long count) {}
         });
     }
 

@@ -3,6 +3,7 @@ package io.e3fx.app.session.connection;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
@@ -32,6 +33,15 @@ public final class FirstChild extends RuntimeException implements Listing {
         return Optional.empty();
     }
 
+    /** Whether a key or a directory has this path. The first child proves it, and the full listing could be huge. */
+    public static boolean exists(KeyAccess keys, TreePath path) throws EtcdException, InterruptedException {
+        try {
+            return keys.list(path, new FirstChild()).node().isPresent();
+        } catch (FirstChild _) {
+            return true;
+        }
+    }
+
     @Override
     public void begin() {}
 
@@ -40,9 +50,6 @@ public final class FirstChild extends RuntimeException implements Listing {
         child = Optional.of(first);
         throw this;
     }
-
-    @Override
-    public void received(long bytes) {}
 
     @Override
     public boolean wantsValues() {

@@ -15,9 +15,6 @@ public interface Listing {
         public void child(KeyNode child) {}
 
         @Override
-        public void received(long bytes) {}
-
-        @Override
         public boolean wantsValues() {
             return false;
         }
@@ -56,5 +53,5 @@ public interface Listing {
     }
 
     /** Reports the number of bytes of the current response received so far. */
-    void received(long bytes);
+    default void received(long bytes) {}
 }

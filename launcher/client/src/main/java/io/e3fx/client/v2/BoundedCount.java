@@ -82,9 +82,6 @@ final class BoundedCount implements Listing {
         }
     }
 
-    @Override
-    public void received(long bytes) {}
-
     /** Thrown to abort a listing that would take the count above {@code MAX_KEYS}. */
     private static final class LimitReached extends RuntimeException {
 

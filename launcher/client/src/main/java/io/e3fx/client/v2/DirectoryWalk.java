@@ -167,8 +167,5 @@ public final class DirectoryWalk {
         public boolean wantsValues() {
             return wantsValues;
         }
-
-        @Override
-        public void received(long bytes) {}
     }
 }

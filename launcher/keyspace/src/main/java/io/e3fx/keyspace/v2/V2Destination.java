@@ -208,8 +208,5 @@ public record V2Destination(KeyAccess keys) implements Destination {
                 children.add(child);
             }
         }
-
-        @Override
-        public void received(long bytes) {}
     }
 }

@@ -179,8 +179,8 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
 
     private void showProperties(KeyNode node) {
         String name = node.path().toString();
-        key.setText(truncated(name, MAX_KEY_CHARS));
-        decodedKey.setText(truncated(PercentEncoding.decoded(name).orElse(""), MAX_DECODED_CHARS));
+        key.setText(Texts.truncated(name, MAX_KEY_CHARS));
+        decodedKey.setText(Texts.truncated(PercentEncoding.decoded(name).orElse(""), MAX_DECODED_CHARS));
         kind.setText(texts.get(node instanceof DirectoryNode ? "details.directory" : "details.key"));
         boolean hasRevisions = node.createRevision() > 0;
         modified.setText(hasRevisions ? Texts.number(node.modRevision()) : "");
@@ -194,10 +194,6 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         boolean hadLease = isPast && node instanceof KeyRow && !hasNoLease;
         noLease.setText(hasNoLease ? texts.get("details.lease.none") : "");
         pastLease.setText(hadLease ? Lease.hexId(node.lease()) : "");
-    }
-
-    private static String truncated(String name, int maxChars) {
-        return name.length() > maxChars ? name.substring(0, maxChars) + "\u2026" : name;
     }
 
     /** Adds a line that is hidden while the returned label is empty. */

@@ -84,6 +84,8 @@ public sealed interface EditState {
 
     /** A save is in progress. The user can continue to type. */
     sealed interface Busy extends EditState {
+        KeyRow base();
+
         /** The value that was sent. */
         Bytes draft();
 
@@ -260,9 +262,6 @@ public sealed interface EditState {
         /** The user discarded the draft. */
         record Revert() implements Input {}
 
-        /** The user discarded the draft in favour of the server's value. */
-        record TakeTheirs() implements Input {}
-
         /** The user asked to save the draft over {@code seen}. A later version is still a conflict. */
         record Overwrite(KeyNode seen, Charset charset) implements Input {}
 
@@ -288,9 +287,7 @@ public sealed interface EditState {
             case Unreadable unreadable -> Optional.of(unreadable.key());
             case Viewing viewing -> Optional.of(viewing.node().path());
             case Editing editing -> Optional.of(editing.base().path());
-            case Saving saving -> Optional.of(saving.base().path());
-            case Comparing comparing -> Optional.of(comparing.base().path());
-            case Resolving resolving -> Optional.of(resolving.base().path());
+            case Busy busy -> Optional.of(busy.base().path());
         };
     }
 
@@ -321,9 +318,7 @@ public sealed interface EditState {
     default Optional<KeyRow> edited() {
         return switch (this) {
             case Editing editing -> Optional.of(editing.base());
-            case Saving saving -> Optional.of(saving.base());
-            case Comparing comparing -> Optional.of(comparing.base());
-            case Resolving resolving -> Optional.of(resolving.base());
+            case Busy busy -> Optional.of(busy.base());
             case Nothing _, Loading _, Gone _, Unreadable _, Viewing _ -> Optional.empty();
         };
     }

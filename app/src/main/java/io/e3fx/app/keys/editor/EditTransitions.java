@@ -82,7 +82,6 @@ final class EditTransitions {
             case Input.ServerChanged changed -> serverChanged(state, changed.node());
             case Input.ServerRemoved removed -> serverRemoved(state, removed);
             case Input.Revert _ -> revert(state);
-            case Input.TakeTheirs _ -> revert(state);
             case Input.Overwrite(KeyNode seen, Charset charset) -> overwrite(state, seen, charset);
             case Input.Merged merged -> merged(state, merged);
         };

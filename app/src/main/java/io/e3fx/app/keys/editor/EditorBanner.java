@@ -26,7 +26,6 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.util.Subscription;
 
 /** The editor's banner, which shows conflicts, warnings and errors with the actions that resolve them. */
@@ -69,11 +68,7 @@ final class EditorBanner {
         this.failureMessages = failureMessages;
         this.focusEditor = focusEditor;
         overwrite = disableWhenSavingDenied(smallButton("banner.overwrite", model::overwrite));
-        overwrite.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
-            if (press.getCode() == KeyCode.ENTER) {
-                press.consume();
-            }
-        });
+        Nodes.onKey(overwrite, KeyCode.ENTER, () -> {});
     }
 
     void close() {
@@ -149,33 +144,25 @@ final class EditorBanner {
         if (state instanceof EditState.Editing editing
                 && editing.theirs() instanceof Theirs.Changed(KeyNode now)
                 && now.modRevision() > merging.theirs().modRevision()) {
-            banner.display(
-                    Banner.Tone.WARNING,
-                    texts.get("banner.changedAgain.title"),
-                    texts.get("banner.changedAgain.sentence"),
-                    smallButton("banner.mergeAgain", pages::merge));
+            display(Banner.Tone.WARNING, "changedAgain", smallButton("banner.mergeAgain", pages::merge));
         } else {
             banner.hide();
         }
     }
 
     private void showViewNote(EditState.Viewing viewing) {
-        String index = Texts.number(viewing.node().modRevision());
         switch (viewing.viewNote()) {
             case NONE -> banner.hide();
-            case UP_TO_DATE ->
-                banner.display(
-                        Banner.Tone.INFO,
-                        texts.get("banner.upToDate.title"),
-                        texts.get("banner.upToDate.sentence", index));
-            case SAVE_CONFIRMED ->
-                banner.display(
-                        Banner.Tone.INFO,
-                        texts.get("banner.saveConfirmed.title"),
-                        texts.get("banner.saveConfirmed.sentence", index));
+            case UP_TO_DATE -> showStored("upToDate", viewing.node());
+            case SAVE_CONFIRMED -> showStored("saveConfirmed", viewing.node());
             case TOO_MANY_DRAFTS -> display(Banner.Tone.WARNING, "tooManyDrafts");
             case DRAFT_ELSEWHERE -> display(Banner.Tone.WARNING, "draftElsewhere");
         }
+    }
+
+    private void showStored(String name, KeyNode node) {
+        String sentence = texts.get("banner." + name + ".sentence", Texts.number(node.modRevision()));
+        banner.display(Banner.Tone.INFO, texts.get("banner." + name + ".title"), sentence);
     }
 
     private void showEditing(EditState.Editing editing) {
@@ -200,7 +187,7 @@ final class EditorBanner {
                         texts.get(
                                 "banner.upToDate.typed",
                                 Texts.number(changed.node().modRevision())),
-                        smallButton("banner.done", model::takeTheirs, Styles.ACCENT));
+                        smallButton("banner.done", model::revert, Styles.ACCENT));
             case Theirs.Changed changed -> showChanged(editing, changed.node());
             case Theirs.Same _ -> showNote(editing.note());
         }
@@ -260,7 +247,7 @@ final class EditorBanner {
                 mergeButton(editing, now),
                 smallButton("banner.showTheirs", pages::showTheirChange),
                 overwrite,
-                smallButton(changeSource.isPresent() ? "banner.takeOther" : "banner.takeTheirs", model::takeTheirs));
+                smallButton(changeSource.isPresent() ? "banner.takeOther" : "banner.takeTheirs", model::revert));
     }
 
     /** Returns what the concurrent change did. It is empty at first, and the banner is shown again once it is known. */
@@ -272,11 +259,10 @@ final class EditorBanner {
             theirChange = change;
             summary = "";
             summarizing.cancel();
-            change.ifPresent(both ->
-                    summarizing.run(() -> ChangeText.between(both.before(), both.after(), texts), text -> {
-                        summary = text;
-                        show(model.stateProperty().get(), pages.pageProperty().get());
-                    }));
+            change.ifPresent(both -> summarizing.run(() -> ChangeText.between(both, texts), text -> {
+                summary = text;
+                show(model.stateProperty().get(), pages.pageProperty().get());
+            }));
         }
         return summary;
     }

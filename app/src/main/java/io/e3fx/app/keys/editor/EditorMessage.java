@@ -5,12 +5,10 @@ import io.e3fx.app.ui.Banner.Tone;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.icons.Icon;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
@@ -22,8 +20,8 @@ final class EditorMessage extends VBox {
 
     private final Button notice = Nodes.button(Icon.WARNING, "", this::focus, Styles.SMALL, "editor-notice");
     private final Label title = Nodes.paragraph("", "banner-title");
-    private final Label change = Nodes.label("", "banner-sentence");
-    private final Label sentence = Nodes.paragraph("", "banner-sentence");
+    private final Label change = Nodes.truncating(Nodes.label("", "banner-sentence"));
+    private final Label sentence = Nodes.hiddenWhenEmpty(Nodes.paragraph("", "banner-sentence"));
     private final FlowPane choices = Nodes.flow();
 
     EditorMessage() {
@@ -35,8 +33,6 @@ final class EditorMessage extends VBox {
         notice.setWrapText(true);
         notice.textProperty().bind(title.textProperty());
         notice.accessibleTextProperty().bind(accessibleTextProperty().orElse(""));
-        change.setTooltip(new Tooltip());
-        change.getTooltip().textProperty().bind(change.textProperty());
         getChildren().addAll(title, change, sentence, choices);
         hide();
     }
@@ -56,18 +52,13 @@ final class EditorMessage extends VBox {
      * @param summary takes exactly one line, so that the choices stay in place while the key keeps changing
      */
     void display(Tone tone, String newTitle, Optional<String> summary, String newSentence, Button... buttons) {
-        for (Tone each : Tone.values()) {
-            Nodes.toggleStyleClass(this, each.name().toLowerCase(Locale.ROOT), each == tone);
-        }
+        tone.applyTo(this);
         title.setGraphic((tone == Tone.INFO ? Icon.INFO : Icon.WARNING).view());
         title.setText(newTitle);
         change.setText(summary.orElse(""));
         Nodes.show(change, summary.isPresent());
         sentence.setText(newSentence);
-        Nodes.show(sentence, !newSentence.isEmpty());
-        if (!choices.getChildren().equals(List.of(buttons))) {
-            choices.getChildren().setAll(buttons);
-        }
+        Nodes.setChildren(choices, List.of(buttons));
         Nodes.show(choices, buttons.length > 0);
         setAccessibleText(
                 String.join("\n", newTitle, change.getText(), newSentence).strip());

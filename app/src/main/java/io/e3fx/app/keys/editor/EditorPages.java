@@ -189,10 +189,9 @@ final class EditorPages implements AutoCloseable {
     private static boolean isPossible(Page page, EditState state) {
         return switch (page) {
             case Page.Value _ -> true;
-            case Page.DraftChange _ -> state.typed().isPresent();
+            case Page.DraftChange _, Page.Merging _ -> state.typed().isPresent();
             case Page.TheirChange _ ->
                 state instanceof EditState.Editing editing && editing.theirs() instanceof Theirs.Changed;
-            case Page.Merging _ -> state.typed().isPresent();
         };
     }
 

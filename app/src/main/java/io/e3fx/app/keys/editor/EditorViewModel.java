@@ -336,21 +336,13 @@ public final class EditorViewModel {
         return state.get().path().filter(hasDraftInOtherPage).isPresent();
     }
 
-    public void revert() {
-        discard(new Input.Revert());
-    }
-
     /** Discards the draft in favour of the server's value. */
-    public void takeTheirs() {
-        discard(new Input.TakeTheirs());
-    }
-
-    private void discard(Input input) {
+    public void revert() {
         finishTyping();
         boolean losesWork =
                 state.get() instanceof EditState.Editing editing && editing.isChanged() && !editing.isAlreadyStored();
         Optional<Draft> draft = state.get().path().filter(_ -> losesWork).map(drafts.get()::get);
-        handleShown(input);
+        handleShown(new Input.Revert());
         draft.ifPresent(gone -> {
             discarded = draft;
             listener.discarded(gone.key(), () -> undoDiscard(gone));

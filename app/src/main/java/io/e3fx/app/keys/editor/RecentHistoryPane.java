@@ -54,7 +54,7 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
     private final LongConsumer open;
     private final ChangeSummaries<KeyEntry> summaries;
     private final VBox rows = new VBox();
-    private final Label note = Nodes.paragraph("", "remark");
+    private final Label note = Nodes.hiddenWhenEmpty(Nodes.paragraph("", "remark"));
     private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
     private final Subscription following;
     private Optional<RecentVersions> shown = Optional.empty();
@@ -147,7 +147,6 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
                     case COMPACTED -> texts.get("details.history.compacted");
                     case FAILED -> texts.get("details.history.failed");
                 });
-        Nodes.show(note, !note.getText().isEmpty());
     }
 
     private List<KeyEntry> versions() {
@@ -221,7 +220,6 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
             return summary.map(kind -> kind + ", ").orElse("") + texts.get("details.bytes", Texts.number(value.size()));
         }
         String text = JsonEscapes.readable(value.text());
-        String start = text.length() > MAX_PREVIEW_CHARS ? text.substring(0, MAX_PREVIEW_CHARS) + "\u2026" : text;
-        return start.replaceAll("\\s+", " ");
+        return Texts.truncated(text, MAX_PREVIEW_CHARS).replaceAll("\\s+", " ");
     }
 }

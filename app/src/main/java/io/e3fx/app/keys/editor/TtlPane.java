@@ -38,7 +38,6 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** Counts down the TTL of a key or directory, with controls to change it. */
@@ -104,9 +103,8 @@ public final class TtlPane extends VBox implements AutoCloseable {
         typed = ui.input("typed", ui.text("prompt"));
         typed.setPrefColumnCount(8);
         Nodes.onKey(typed, KeyCode.ENTER, this::setTyped);
-        HBox.setHgrow(typed, Priority.ALWAYS);
 
-        HBox typing = new HBox(typed, set);
+        HBox typing = new HBox(Nodes.grow(typed), set);
         typing.getStyleClass().add("ttl-steps");
         ui.named("quiet", quiet).setMinWidth(USE_COMPUTED_SIZE);
         quiet.setWrapText(true);

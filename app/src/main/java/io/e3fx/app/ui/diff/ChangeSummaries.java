@@ -111,9 +111,7 @@ public final class ChangeSummaries<R> implements AutoCloseable {
         };
         // After a failure the row shows its value, and selecting it reports the cause.
         work.request(
-                () -> values.call()
-                        .map(both -> ChangeText.between(both.before(), both.after(), texts))
-                        .orElse(""),
+                () -> values.call().map(both -> ChangeText.between(both, texts)).orElse(""),
                 done,
                 _ -> done.accept(""));
     }

@@ -2,11 +2,11 @@ package io.e3fx.app.ui.diff;
 
 import io.e3fx.app.format.ValueChange;
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
-import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.WrappingRow;
@@ -63,13 +63,9 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         getStyleClass().add("comparison");
         list = new DifferenceList(texts.get("compare.accessible"), texts, DifferenceList.Numbers.SHOWN);
         list.setId("difference");
-        previous = Nodes.iconButton(
-                Icon.CHEVRON_UP,
-                Shortcuts.label(texts, texts.get("compare.previous"), "Shift+F7"),
-                () -> go(-1),
-                "small");
-        next = Nodes.iconButton(
-                Icon.CHEVRON_DOWN, Shortcuts.label(texts, texts.get("compare.next"), "F7"), () -> go(1), "small");
+        Controls ui = new Controls(texts, "compare");
+        previous = ui.iconButton("previous", "Shift+F7", Icon.CHEVRON_UP, () -> go(-1));
+        next = ui.iconButton("next", "F7", Icon.CHEVRON_DOWN, () -> go(1));
         previous.setId("previous-change");
         next.setId("next-change");
         title.setMinWidth(0);

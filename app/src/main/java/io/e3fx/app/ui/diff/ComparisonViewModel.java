@@ -3,12 +3,14 @@ package io.e3fx.app.ui.diff;
 import io.e3fx.app.format.DiffTexts;
 import io.e3fx.app.format.ValueChange;
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Retries;
 import io.e3fx.keyspace.kubernetes.Disclosure;
+import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.util.Subscription;
 
 /** Computes a diff in the background. Only the result of the latest request is published. Confined to the FX thread. */
 public final class ComparisonViewModel {
@@ -22,26 +24,12 @@ public final class ComparisonViewModel {
         record Ready(Difference difference, Optional<ValueChange> change) implements State {}
     }
 
-    private sealed interface Request {
-        DiffTexts texts();
-    }
-
-    private record TextRequest(DiffTexts texts) implements Request {}
-
-    private record ValueRequest(Bytes before, Bytes after, Disclosure disclosure) implements Request {
-        @Override
-        public DiffTexts texts() {
-            return DiffTexts.of(before, after, disclosure);
-        }
-    }
-
-    private final Background background;
+    private final Latest comparing;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Working());
-    private Optional<Request> requested = Optional.empty();
-    private Subscription inFlight = Subscription.EMPTY;
+    private List<?> requested = List.of();
 
     public ComparisonViewModel(Background background) {
-        this.background = background;
+        comparing = new Latest(background);
     }
 
     public ReadOnlyObjectProperty<State> stateProperty() {
@@ -50,37 +38,31 @@ public final class ComparisonViewModel {
 
     /** Compares two texts, cancelling any earlier comparison. */
     public void compare(String before, String after) {
-        compare(new TextRequest(new DiffTexts(before, after)));
+        start(List.of(before, after), () -> new State.Ready(Difference.between(before, after), Optional.empty()));
     }
 
     /** Decodes and compares two values, cancelling any earlier comparison. */
     void compare(Bytes before, Bytes after, Disclosure disclosure) {
-        compare(new ValueRequest(before, after, disclosure));
+        start(List.of(before, after, disclosure), () -> {
+            DiffTexts texts = DiffTexts.of(before, after, disclosure);
+            return new State.Ready(
+                    Difference.between(texts.before(), texts.after()), Optional.of(ValueChange.between(before, after)));
+        });
     }
 
-    private void compare(Request request) {
-        if (requested.filter(request::equals).isPresent()) {
+    private void start(List<?> inputs, Retries.Call<State> comparison) {
+        if (inputs.equals(requested)) {
             return;
         }
-        requested = Optional.of(request);
-        inFlight.unsubscribe();
+        requested = inputs;
         state.set(new State.Working());
-        inFlight = background.request(
-                () -> {
-                    DiffTexts texts = request.texts();
-                    Optional<ValueChange> change = request instanceof ValueRequest values
-                            ? Optional.of(ValueChange.between(values.before(), values.after()))
-                            : Optional.empty();
-                    return new State.Ready(Difference.between(texts.before(), texts.after()), change);
-                },
-                state::set,
-                failure -> state.set(new State.Failed(failure.details())));
+        comparing.request(comparison, state::set, failure -> state.set(new State.Failed(failure.details())));
     }
 
     /** Cancels the running comparison and releases the values. */
     public void clear() {
-        inFlight.unsubscribe();
-        requested = Optional.empty();
+        comparing.cancel();
+        requested = List.of();
         state.set(new State.Working());
     }
 }

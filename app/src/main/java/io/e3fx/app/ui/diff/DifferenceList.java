@@ -155,16 +155,14 @@ final class DifferenceList extends ListView<WrappedRow> {
     }
 
     private final class RowCell extends ListCell<WrappedRow> {
-        private final Label before = number();
-        private final Label after = number();
-        private final Label sign = new Label();
+        private final Label before = part("", "difference-number");
+        private final Label after = part("", "difference-number");
+        private final Label sign = part("", "difference-sign");
         private final HBox text = new HBox();
         private final HBox line = new HBox(before, after, sign, text);
 
         RowCell() {
             getStyleClass().add("difference-line");
-            sign.getStyleClass().add("difference-sign");
-            sign.setMinWidth(Label.USE_PREF_SIZE);
             Nodes.show(before, numbers == Numbers.SHOWN);
             Nodes.show(after, numbers == Numbers.SHOWN);
             // The rows are wrapped to fit, so the list must not offer to scroll sideways.
@@ -252,16 +250,9 @@ final class DifferenceList extends ListView<WrappedRow> {
         }
 
         private static Label part(String text, String styleClass) {
-            Label part = Nodes.unshrinkable(new Label(text));
+            Label part = Nodes.unshrinkable(Nodes.label(text, styleClass));
             part.setMnemonicParsing(false);
-            part.getStyleClass().add(styleClass);
             return part;
-        }
-
-        private static Label number() {
-            Label number = Nodes.unshrinkable(new Label());
-            number.getStyleClass().add("difference-number");
-            return number;
         }
 
         private static Difference.Sign signOf(Row row) {

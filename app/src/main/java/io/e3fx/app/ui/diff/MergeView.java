@@ -36,7 +36,6 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /**
@@ -63,7 +62,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     private final ComparisonViewModel myChange;
     private final ComparisonViewModel theirChange;
     private final Map<Resolution, ToggleButton> resolutionButtons = new EnumMap<>(Resolution.class);
-    private final Label field = Nodes.truncating(Nodes.label("", "side-title", "command-text"));
+    private final Label field = Nodes.hiddenWhenEmpty(Nodes.truncating(Nodes.label("", "side-title", "command-text")));
     private final VBox conflict;
     private final TextBuffer result = new TextBuffer();
     private final TextView resultView;
@@ -73,7 +72,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     private final EmptyState working = new EmptyState();
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<MergeViewModel> model = Optional.empty();
-    private Subscriptions shown = new Subscriptions();
+    private final Subscriptions shown = new Subscriptions();
     private Optional<MergeText.ConflictRange> shownConflict = Optional.empty();
     private Spans conflicts = Spans.none();
     private int currentConflict = -1;
@@ -114,8 +113,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
         resultView = new TextView(result, List.of(), TextNames.of(texts.get("merge.result"), texts::get));
         resultView.setId("merge-result");
         resultView.editableProperty().set(true);
-        VBox.setVgrow(resultView, Priority.ALWAYS);
-        resultSide = new VBox(Nodes.label(texts.get("merge.result"), "side-title"), resultView);
+        resultSide = new VBox(Nodes.label(texts.get("merge.result"), "side-title"), Nodes.grow(resultView));
         resultSide.setMinHeight(MIN_RESULT_HEIGHT);
         parts.setOrientation(Orientation.VERTICAL);
         working.display(Icon.STARTING, texts.get("compare.working"), "");
@@ -131,7 +129,6 @@ public final class MergeView extends BorderPane implements AutoCloseable {
             return;
         }
         shown.close();
-        shown = new Subscriptions();
         shownConflict = Optional.empty();
         isFresh = true;
         model = Optional.of(merge);
@@ -195,8 +192,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
     }
 
     private VBox side(String name, DifferenceList list) {
-        VBox.setVgrow(list, Priority.ALWAYS);
-        VBox side = new VBox(Nodes.label(texts.get(name), "side-title"), list);
+        VBox side = new VBox(Nodes.label(texts.get(name), "side-title"), Nodes.grow(list));
         side.setMinWidth(0);
         return side;
     }
@@ -298,9 +294,7 @@ public final class MergeView extends BorderPane implements AutoCloseable {
             myChange.compare(bare.apply(both.base()), bare.apply(both.mine()));
             theirChange.compare(bare.apply(both.base()), bare.apply(both.theirs()));
         }
-        String path = now.conflict().field().orElse("");
-        field.setText(path);
-        Nodes.show(field, !path.isEmpty());
+        field.setText(now.conflict().field().orElse(""));
         // Both versions of a field would give it twice.
         Nodes.show(
                 Objects.requireNonNull(resolutionButtons.get(Resolution.BOTH)),

@@ -17,7 +17,6 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** The find and replace bar. Hidden until it is opened. */
@@ -172,7 +171,7 @@ final class FindBar extends VBox implements AutoCloseable {
         field.setMinWidth(80);
         field.setPrefWidth(220);
         field.setMaxWidth(420);
-        HBox.setHgrow(field, Priority.ALWAYS);
+        Nodes.grow(field);
     }
 
     private ToggleButton toggle(String name, String tooltip, BooleanProperty property) {

@@ -3,6 +3,7 @@ package io.e3fx.app.ui.value;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.EncodedText;
+import io.e3fx.app.ui.Banner.Tone;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
@@ -17,7 +18,6 @@ import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.keyspace.syntax.JsonMistake;
 import io.e3fx.keyspace.syntax.Mistake;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
@@ -27,8 +27,6 @@ import javafx.scene.layout.HBox;
 /** The bar below a value, which shows a syntax error or describes the display mode. Hidden if there is no message. */
 final class ProblemBar extends HBox implements AutoCloseable {
 
-    private static final Map<Icon, String> TONES =
-            Map.of(Icon.INFO, "info", Icon.WARNING, "warning", Icon.ERROR, "danger");
     private final ValueViewModel model;
     private final Texts texts;
     private final DisclosureBoxes boxes;
@@ -84,12 +82,11 @@ final class ProblemBar extends HBox implements AutoCloseable {
                         loadKeys,
                         Nodes.spacer(),
                         boxes);
-        subscriptions.add(model.stateProperty().subscribe(this::show));
-        subscriptions.add(model.contentProperty()
-                .subscribe((_, _) -> show(model.stateProperty().get())));
-        subscriptions.add(model.decryption()
-                .resultProperty()
-                .subscribe((_, _) -> show(model.stateProperty().get())));
+        subscriptions.onChange(
+                this::show,
+                model.stateProperty(),
+                model.contentProperty(),
+                model.decryption().resultProperty());
         subscriptions.add(model.disclosureProperty().subscribe(boxes::select));
     }
 
@@ -98,7 +95,8 @@ final class ProblemBar extends HBox implements AutoCloseable {
         subscriptions.close();
     }
 
-    private void show(ValueState now) {
+    private void show() {
+        ValueState now = model.stateProperty().get();
         syntaxError = Optional.empty();
         EncodedText content = model.contentProperty().get();
         Bytes value = model.decryption().plaintext().orElse(content.bytes());
@@ -110,23 +108,23 @@ final class ProblemBar extends HBox implements AutoCloseable {
         } else if (now.failure().isPresent()) {
             showFailure(now, now.failure().get());
         } else if (encrypted.isPresent()) {
-            showMessage(Icon.INFO, encrypted.get().describe(texts));
+            showMessage(Tone.INFO, encrypted.get().describe(texts));
         } else if (model.decryption().plaintext().isPresent() && now.display() == Display.OBJECT) {
             showMessage(
-                    Icon.INFO,
+                    Tone.INFO,
                     texts.get(
                             "kubernetes.decrypted",
                             EncryptedValue.of(content.bytes()).orElseThrow().keyName()));
         } else if (now.display().isText() && now.check().orElse(null) instanceof FormatCheck.Invalid error) {
             invalid(now, error);
         } else if (now.display() == Display.AS_IS && now.isExpandable()) {
-            showMessage(Icon.INFO, texts.get("display.remark.AS_IS"));
+            showMessage(Tone.INFO, texts.get("display.remark.AS_IS"));
         } else if (now.display() == Display.AS_IS && now.expansion() == Display.UNESCAPED) {
-            showMessage(Icon.INFO, texts.get("value.escaped"));
+            showMessage(Tone.INFO, texts.get("value.escaped"));
         } else if (now.display() == Display.EXPANDED && model.layout().hasEscapes()) {
-            showMessage(Icon.INFO, texts.get("value.escaped.oneLine"));
+            showMessage(Tone.INFO, texts.get("value.escaped.oneLine"));
         } else if (now.display() != Display.AS_IS) {
-            showMessage(Icon.INFO, texts.get("display.remark." + now.display()));
+            showMessage(Tone.INFO, texts.get("display.remark." + now.display()));
         } else {
             checked(now, now.check());
         }
@@ -154,14 +152,14 @@ final class ProblemBar extends HBox implements AutoCloseable {
                 Character.toString(character),
                 "U+%04X".formatted(character));
         syntaxError = Optional.of(new FormatCheck.Invalid(line, offset - text.lastIndexOf('\n', offset), reason));
-        showMessage(Icon.ERROR, reason);
+        showMessage(Tone.DANGER, reason);
     }
 
     private void checked(ValueState now, Optional<FormatCheck> check) {
         switch (check.orElse(null)) {
             case FormatCheck.Unchecked(FormatCheck.Reason reason)
             when reason == FormatCheck.Reason.TOO_LARGE || reason == FormatCheck.Reason.TOO_DEEP ->
-                showMessage(Icon.INFO, texts.get("value.unchecked." + reason, formatName(now)));
+                showMessage(Tone.INFO, texts.get("value.unchecked." + reason, formatName(now)));
             case FormatCheck.Unchecked _, FormatCheck.Valid _, FormatCheck.Invalid _ -> Nodes.show(this, false);
             case null -> Nodes.show(this, false);
         }
@@ -171,24 +169,24 @@ final class ProblemBar extends HBox implements AutoCloseable {
         switch (failure) {
             case ConversionFailure.Broken broken -> invalid(now, broken.error());
             case ConversionFailure.Impossible impossible ->
-                showMessage(Icon.WARNING, texts.get("value.rejected." + impossible.reason(), formatName(now)));
+                showMessage(Tone.WARNING, texts.get("value.rejected." + impossible.reason(), formatName(now)));
             case ConversionFailure.InvalidText invalidText ->
                 showMessage(
-                        Icon.WARNING,
+                        Tone.WARNING,
                         texts.get(
                                 "value.rejected.charset", invalidText.charset().name()));
-            case ConversionFailure.ReadOnlyView _ -> showMessage(Icon.WARNING, texts.get("value.rejected.view"));
-            case ConversionFailure.Corrupt _ -> showMessage(Icon.WARNING, texts.get("value.rejected.corrupt"));
+            case ConversionFailure.ReadOnlyView _ -> showMessage(Tone.WARNING, texts.get("value.rejected.view"));
+            case ConversionFailure.Corrupt _ -> showMessage(Tone.WARNING, texts.get("value.rejected.corrupt"));
             case ConversionFailure.InvalidInput _ ->
-                showMessage(Icon.ERROR, texts.get("value.rejected.typed." + now.display()));
-            case ConversionFailure.InvalidBase64 _ -> showMessage(Icon.WARNING, texts.get("value.rejected.base64"));
+                showMessage(Tone.DANGER, texts.get("value.rejected.typed." + now.display()));
+            case ConversionFailure.InvalidBase64 _ -> showMessage(Tone.WARNING, texts.get("value.rejected.base64"));
         }
     }
 
     private void invalid(ValueState now, FormatCheck.Invalid error) {
         syntaxError = Optional.of(error);
         showMessage(
-                Icon.ERROR,
+                Tone.DANGER,
                 texts.get(
                         "value.invalid",
                         formatName(now),
@@ -209,9 +207,9 @@ final class ProblemBar extends HBox implements AutoCloseable {
         return texts.get("format." + now.format());
     }
 
-    private void showMessage(Icon icon, String text) {
-        TONES.forEach((each, tone) -> Nodes.toggleStyleClass(this, tone, each == icon));
-        picture.show(icon);
+    private void showMessage(Tone tone, String text) {
+        tone.applyTo(this);
+        picture.show(tone.icon());
         message.setText(text);
         Nodes.show(this, true);
     }

@@ -49,10 +49,6 @@ record TextSearch(String query, Case caseRule, Kind kind) {
         record LimitExceeded() implements Result {}
     }
 
-    private interface Work {
-        Result on(ValueMatcher matcher);
-    }
-
     /** Finds all non-empty matches. */
     Result find(String text) {
         return guarded(text, matcher -> {
@@ -128,13 +124,13 @@ record TextSearch(String query, Case caseRule, Kind kind) {
         return kind == Kind.EXPRESSION ? by : Matcher.quoteReplacement(by);
     }
 
-    private Result guarded(String text, Work work) {
+    private Result guarded(String text, Function<ValueMatcher, Result> work) {
         if (query.isEmpty()) {
             return new Result.Found(Spans.none(), false);
         }
         try {
             return TimedPattern.of(query, caseRule, kind)
-                    .withValueMatcher(text, work::on)
+                    .withValueMatcher(text, work)
                     .orElseGet(Result.LimitExceeded::new);
         } catch (PatternSyntaxException invalid) {
             return new Result.InvalidPattern(invalid.getDescription());

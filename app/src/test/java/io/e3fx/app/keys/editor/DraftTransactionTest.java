@@ -40,7 +40,7 @@ class DraftTransactionTest {
 
         assertNothingSaved(new Result.Blocked(TreePath.of("/b"), Obstacle.CHANGED));
 
-        editor.takeTheirs();
+        editor.revert();
         assertThat(saveAll()).isInstanceOf(Result.Saved.class);
         assertThat(keys.value("/a")).contains("new");
     }

@@ -152,7 +152,7 @@ class EditStateTest {
     @Test
     void choosingTakeTheirsShowsServerValue() {
         EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
-        assertThat(conflict.next(new Input.TakeTheirs())).isEqualTo(new EditState.Viewing(NEWER));
+        assertThat(conflict.next(new Input.Revert())).isEqualTo(new EditState.Viewing(NEWER));
     }
 
     @Test

@@ -292,7 +292,7 @@ class EditorViewModelTest {
         draft("/k");
         keys.put("/k", "theirs", Duration.ofSeconds(60));
         editor.save();
-        editor.takeTheirs();
+        editor.revert();
         assertThat(editor.stateProperty().get().shown().flatMap(KeyNode::expiration))
                 .isPresent();
     }

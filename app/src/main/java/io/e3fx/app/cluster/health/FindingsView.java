@@ -2,7 +2,6 @@ package io.e3fx.app.cluster.health;
 
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.icons.Icon;
 import io.e3fx.launcher.health.Finding;
 import io.e3fx.launcher.health.FindingText;
 import java.util.HashMap;
@@ -28,20 +27,12 @@ final class FindingsView extends VBox {
 
     void show(List<FindingText> findings) {
         rows.keySet().retainAll(findings.stream().map(FindingText::cause).toList());
-        List<FoldingRow> lines = findings.stream().map(this::line).distinct().toList();
-        if (!getChildren().equals(lines)) {
-            getChildren().setAll(lines);
-        }
+        Nodes.setChildren(this, findings.stream().map(this::line).distinct().toList());
     }
 
     private FoldingRow line(FindingText text) {
         Row row = rows.computeIfAbsent(text.cause(), _ -> createRow(text));
-        Icon icon = switch (HealthViewModel.tone(text.finding())) {
-            case INFO -> Icon.INFO;
-            case WARNING -> Icon.WARNING;
-            case DANGER -> Icon.ERROR;
-        };
-        row.line().show(icon, text.title());
+        row.line().show(HealthViewModel.tone(text.finding()).icon(), text.title());
         row.remedy().setText(text.remedy());
         return row.line();
     }

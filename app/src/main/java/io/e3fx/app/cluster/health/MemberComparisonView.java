@@ -62,7 +62,7 @@ final class MemberComparisonView extends BorderPane {
             names = next;
             cards.getChildren()
                     .setAll(names.stream()
-                            .map(name -> new ReplicaCard(name, context))
+                            .map(name -> Nodes.grow(new ReplicaCard(name, context)))
                             .toList());
         }
         for (int i = 0; i < columns.size(); i++) {

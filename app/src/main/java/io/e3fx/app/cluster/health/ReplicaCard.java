@@ -20,7 +20,6 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** Shows one member's copy of a key. */
@@ -35,7 +34,7 @@ final class ReplicaCard extends VBox {
     private final Label modRevision = Nodes.label("", "stat-value");
     private final Label storeRevision = Nodes.label("", "stat-value");
     private final Label size = Nodes.label("", "stat-value");
-    private final Label note = Nodes.paragraph("", "remark");
+    private final Label note = Nodes.hiddenWhenEmpty(Nodes.paragraph("", "remark"));
     private final TextArea value = FormArea.readOnly("");
 
     ReplicaCard(String member, PageContext context) {
@@ -54,9 +53,7 @@ final class ReplicaCard extends VBox {
                 stat("member.etcdIndex", storeRevision),
                 stat("replica.bytes", size));
         stats.getStyleClass().add("member-stats");
-        VBox.setVgrow(value, Priority.ALWAYS);
-        HBox.setHgrow(this, Priority.ALWAYS);
-        getChildren().addAll(title, stats, note, value);
+        getChildren().addAll(title, stats, note, Nodes.grow(value));
     }
 
     void show(Column column) {
@@ -77,7 +74,6 @@ final class ReplicaCard extends VBox {
         storeRevision.setText(number(read.replica().map(replica -> replica.storeRevision())));
         size.setText(number(bytes.map(all -> (long) all.size())));
         note.setText(note(read));
-        Nodes.show(note, !note.getText().isEmpty());
         Nodes.show(value, bytes.isPresent());
         String text = bytes.map(ReplicaCard::decoded).map(ReplicaCard::preview).orElse("");
         if (!text.equals(value.getText())) {

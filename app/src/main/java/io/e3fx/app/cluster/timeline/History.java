@@ -89,6 +89,14 @@ final class History {
         }
     }
 
+    /** Returns the shortest range that shows an event of this age, or else the longest. */
+    static Duration rangeCovering(Duration age) {
+        return RANGES.stream()
+                .filter(range -> range.compareTo(age) > 0)
+                .findFirst()
+                .orElse(RETENTION);
+    }
+
     /** Records a poll, and returns whether a role, a fault or the leader has changed. */
     boolean record(Observation now) {
         Optional<TimelineEvent> newest = Optional.ofNullable(events.peekLast());

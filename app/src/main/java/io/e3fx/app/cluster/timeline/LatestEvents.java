@@ -39,9 +39,6 @@ record LatestEvents(Optional<Elected> election, Optional<TimelineEvent> outage) 
                 .map(TimelineEvent::at)
                 .max(Comparator.naturalOrder())
                 .orElse(now);
-        return History.RANGES.stream()
-                .filter(range -> newest.isAfter(now.minus(range)))
-                .findFirst()
-                .orElse(History.RETENTION);
+        return History.rangeCovering(Duration.between(newest, now));
     }
 }

@@ -7,11 +7,9 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import java.time.Duration;
-import java.time.Instant;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
-import javafx.util.Subscription;
 
 /** The overview's part of the timeline: the lanes, the last election and the last outage. Causes no requests. */
 public final class RecentRolesView extends VBox {
@@ -21,7 +19,6 @@ public final class RecentRolesView extends VBox {
     private final TimelineChart chart;
     private final Label range = Nodes.unshrinkable(Nodes.label("", "remark"));
     private final Label summary = Nodes.paragraph("");
-    private Subscription updates = Subscription.EMPTY;
 
     public RecentRolesView(TimelineViewModel model, ToolPanes panes, Texts texts) {
         this.model = model;
@@ -38,17 +35,12 @@ public final class RecentRolesView extends VBox {
                                 Nodes.spacer(),
                                 Nodes.unshrinkable(open)),
                         chart);
-        chart.onScreenProperty().subscribe(this::follow);
+        chart.setOnUpdate(this::update);
     }
 
-    private void follow(boolean isOnScreen) {
-        updates.unsubscribe();
-        updates = isOnScreen ? model.updatedProperty().subscribe(this::update) : Subscription.EMPTY;
-    }
-
-    private void update(Instant now) {
+    private void update() {
         LatestEvents latest = LatestEvents.of(model.history().events());
-        Duration shown = latest.range(now);
+        Duration shown = latest.range(model.updatedProperty().getValue());
         chart.rangeProperty().set(shown);
         range.setText(texts.get("recent", shown.toMinutes()));
         summary.setText(texts.summary(latest));

@@ -48,6 +48,7 @@ public final class TimelineChart extends Region {
     private final ObservableValue<Boolean> onScreen = onScreen(this);
     private Optional<Double> pointerX = Optional.empty();
     private Subscription updates = Subscription.EMPTY;
+    private Runnable onUpdate = () -> {};
     private boolean isStale = true;
     private long drawCount;
 
@@ -103,8 +104,9 @@ public final class TimelineChart extends Region {
         return charts;
     }
 
-    ObservableValue<Boolean> onScreenProperty() {
-        return onScreen;
+    /** Sets what runs when the chart appears, and after each poll while it is on screen. */
+    void setOnUpdate(Runnable action) {
+        onUpdate = action;
     }
 
     @Override
@@ -150,10 +152,15 @@ public final class TimelineChart extends Region {
 
     private void follow(boolean isOnScreen) {
         updates.unsubscribe();
-        updates = isOnScreen ? model.updatedProperty().subscribe(_ -> invalidate()) : Subscription.EMPTY;
+        updates = isOnScreen ? model.updatedProperty().subscribe(_ -> update()) : Subscription.EMPTY;
         if (isOnScreen && kind != Kind.PASSIVE_LANES) {
             updates = updates.and(model.whileShown());
         }
+    }
+
+    private void update() {
+        invalidate();
+        onUpdate.run();
     }
 
     /** Requests a redraw in the next layout pass. Repeated calls cause only one redraw. */

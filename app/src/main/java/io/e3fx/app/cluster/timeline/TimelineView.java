@@ -23,9 +23,7 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import javafx.util.Subscription;
 
 /** The Timeline section: the chart, its time range, the write probe's check box, and the list of events. */
 final class TimelineView extends BorderPane {
@@ -38,7 +36,6 @@ final class TimelineView extends BorderPane {
     private final ListView<TimelineEvent> events;
     private final CheckBox probe = new CheckBox();
     private final Label status = Nodes.label("", "remark");
-    private Subscription updates = Subscription.EMPTY;
     private boolean isUpdating;
 
     TimelineView(
@@ -60,7 +57,7 @@ final class TimelineView extends BorderPane {
         events = ui.list("events", this::draw);
         setTop(header(ui, gate));
         setCenter(Nodes.masterDetail(scroll, eventList(), 0.76));
-        chart.onScreenProperty().subscribe(this::follow);
+        chart.setOnUpdate(this::update);
     }
 
     private HBox header(Controls ui, WriteGate gate) {
@@ -69,11 +66,10 @@ final class TimelineView extends BorderPane {
             button.getStyleClass().add(Styles.SMALL);
             return ui.id("range-" + range.toMinutes(), button);
         });
-        Node charts = Nodes.segmented(List.of(Metric.Charts.values()), chart.chartsProperty(), shown -> {
-            ToggleButton button = new ToggleButton(ui.text("charts." + shown));
-            button.getStyleClass().add(Styles.SMALL);
-            return ui.id("charts-" + shown, button);
-        });
+        Node charts = Nodes.segmented(
+                List.of(Metric.Charts.values()),
+                chart.chartsProperty(),
+                shown -> ui.named("charts." + shown, new ToggleButton(), Styles.SMALL));
         ui.named("probe", probe).setOnAction(_ -> {
             boolean isWanted = probe.isSelected();
             probe.setSelected(false);
@@ -104,26 +100,16 @@ final class TimelineView extends BorderPane {
                 mark(event.at());
             }
         });
-        VBox.setVgrow(events, Priority.ALWAYS);
-        return Nodes.column("timeline-events", Nodes.label(texts.get("events"), "section-title"), events);
+        return Nodes.column("timeline-events", Nodes.label(texts.get("events"), "section-title"), Nodes.grow(events));
     }
 
     /** Moves the cursor to the given time, and widens the time range if necessary to include it. */
     private void mark(Instant time) {
         Duration age = Duration.between(time, model.updatedProperty().getValue());
         if (age.compareTo(chart.rangeProperty().get()) > 0) {
-            chart.rangeProperty()
-                    .set(History.RANGES.stream()
-                            .filter(range -> range.compareTo(age) > 0)
-                            .findFirst()
-                            .orElse(History.RANGES.getLast()));
+            chart.rangeProperty().set(History.rangeCovering(age));
         }
         chart.markedProperty().set(Optional.of(time));
-    }
-
-    private void follow(boolean isOnScreen) {
-        updates.unsubscribe();
-        updates = isOnScreen ? model.updatedProperty().subscribe(_ -> update()) : Subscription.EMPTY;
     }
 
     private void update() {

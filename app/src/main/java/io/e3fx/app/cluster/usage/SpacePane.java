@@ -9,26 +9,19 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.controlsfx.control.SegmentedBar;
+import org.controlsfx.control.SegmentedBar.Segment;
 
 /**
  * Shows a breakdown of the database size as a bar with a legend. The full width is the quota.
  */
 final class SpacePane extends VBox {
 
-    private static final class Segment extends SegmentedBar.Segment {
-        final String id;
-
-        Segment(String id, long bytes) {
-            super((double) bytes);
-            this.id = id;
-        }
-    }
-
     SpacePane(Space space, String title, StorageTexts texts) {
         getStyleClass().add("panel-head");
         Label heading = Nodes.paragraph(title);
+        // A segment's text is not shown. It names the segment's colour.
         SegmentedBar<Segment> bar = new SegmentedBar<>();
-        bar.setSegmentViewFactory(segment -> swatch(segment.id));
+        bar.setSegmentViewFactory(segment -> swatch(segment.getText()));
         bar.setOrientation(Orientation.HORIZONTAL);
         bar.setMouseTransparent(true);
         bar.setFocusTraversable(false);
@@ -36,18 +29,18 @@ final class SpacePane extends VBox {
         FlowPane legend = new FlowPane();
         legend.getStyleClass().add("storage-legend");
         for (Space.Part part : space.parts()) {
-            add(bar, legend, new Segment(StorageTexts.id(part.kind()), part.bytes()), texts.part(part));
+            add(bar, legend, new Segment((double) part.bytes(), StorageTexts.id(part.kind())), texts.part(part));
         }
         space.limitBytes().ifPresent(limit -> {
             long left = Math.max(0, limit - space.databaseBytes());
-            add(bar, legend, new Segment("left", left), texts.get("part.left", Sizes.text(left)));
+            add(bar, legend, new Segment((double) left, "left"), texts.get("part.left", Sizes.text(left)));
         });
         getChildren().addAll(heading, bar, legend);
     }
 
     private static void add(SegmentedBar<Segment> bar, FlowPane legend, Segment segment, String text) {
         bar.getSegments().add(segment);
-        legend.getChildren().add(new Label(text, swatch(segment.id)));
+        legend.getChildren().add(new Label(text, swatch(segment.getText())));
     }
 
     private static Region swatch(String id) {

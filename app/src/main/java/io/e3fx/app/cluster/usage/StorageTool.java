@@ -9,7 +9,6 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.KeyspaceSession;
-import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.members.ObservedCluster;
@@ -86,11 +85,7 @@ public final class StorageTool implements Tool {
         var isDenied = page.availability().denied(Need.READ);
         page.scope().onChange(() -> view.showOutage(isDenied.getValue()), isDenied, model.stateProperty());
         Ticker ticker = new Ticker(page.context().clock(), Duration.ofSeconds(1), view::refresh);
-        page.scope().watch(Nodes.onScreen(view), isShown -> {
-            ticker.setPlaying(isShown);
-            view.refresh();
-        });
-        page.scope().add(ticker::stop);
+        page.scope().add(ticker.playWhileOnScreen(view));
         return view;
     }
 

@@ -30,9 +30,9 @@ import javafx.scene.layout.VBox;
 final class StorageView extends BorderPane {
     private final StorageTexts texts;
     private final Consumer<Bytes> openKey;
-    private final Label summary = Nodes.label("", "remark");
+    private final Label summary = Nodes.hiddenWhenEmpty(Nodes.label("", "remark"));
     private final Label status = Nodes.label("", "remark");
-    private final Label problem = Nodes.paragraph("", "field-problem");
+    private final Label problem = Nodes.hiddenWhenEmpty(Nodes.paragraph("", "field-problem"));
     private final ProgressBar progress = new ProgressBar(0);
     private final Label age = Nodes.paragraph("", "page-note");
     private final BorderPane body = new BorderPane();
@@ -64,8 +64,6 @@ final class StorageView extends BorderPane {
         });
         Nodes.show(scan, !isSnapshot);
         progress.setAccessibleText(texts.get("progress"));
-        Nodes.shownWhen(problem, problem.textProperty().isNotEmpty());
-        Nodes.shownWhen(summary, summary.textProperty().isNotEmpty());
         setTop(new VBox(new PageHeader(texts.get("title"), summary, status, progress, scan), problem));
         EmptyState empty = new EmptyState();
         empty.display(Icon.STORAGE, texts.get("empty.title"), texts.get(isSnapshot ? "empty.file" : "empty.cluster"));

@@ -70,8 +70,7 @@ final class TreemapPane extends BorderPane {
         path.setTextOverrun(OverrunStyle.LEADING_ELLIPSIS);
         path.setTooltip(new Tooltip());
         Label measure = Nodes.unshrinkable(Nodes.label(texts.get(hasHistory ? "area.history" : "area"), "remark"));
-        HBox head = new HBox(up, path, Nodes.spacer(), measure);
-        head.getStyleClass().add("treemap-head");
+        HBox head = Nodes.row("treemap-head", up, path, Nodes.spacer(), measure);
         setTop(head);
         setCenter(area);
         canvas.setId("storage-treemap");

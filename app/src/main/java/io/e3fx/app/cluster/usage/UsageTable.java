@@ -46,17 +46,12 @@ final class UsageTable extends TreeTableView<UsageNode> {
         if (hasHistory) {
             addColumn("column.history", UsageNode::historyBytes, Sizes::text);
         }
-        RowClicks.<UsageNode>install(this, RowClicks::item, (node, click) -> {
-            if (click.getClickCount() == 2) {
-                open(node);
-            }
-        });
-        setOnKeyPressed(press -> {
-            if (press.getCode() == KeyCode.ENTER) {
-                Optional.ofNullable(getSelectionModel().getSelectedItem()).ifPresent(item -> open(item.getValue()));
-                press.consume();
-            }
-        });
+        RowClicks.onDoubleClick(this, this::open);
+        Nodes.onKey(
+                this,
+                KeyCode.ENTER,
+                () -> Optional.ofNullable(getSelectionModel().getSelectedItem())
+                        .ifPresent(item -> open(item.getValue())));
     }
 
     static UsageTable ofPrefixes(Usage usage, StorageTexts texts, Consumer<Bytes> openKey) {

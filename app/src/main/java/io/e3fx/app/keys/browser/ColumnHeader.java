@@ -3,6 +3,7 @@ package io.e3fx.app.keys.browser;
 import io.e3fx.app.keys.browser.ColumnWidths.Column;
 import io.e3fx.app.keys.tree.DirectoryTableViewModel;
 import io.e3fx.app.keys.tree.TableOrder;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +18,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
 import javafx.scene.input.MouseButton;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.util.Subscription;
 
@@ -64,10 +64,9 @@ final class ColumnHeader extends HBox {
             resizeHandles.add(grip);
         }
         names.getChildren().addAll(resizeHandles);
-        HBox.setHgrow(names, Priority.ALWAYS);
         Region aboveBar = new Region();
         aboveBar.minWidthProperty().bind(table.barWidthProperty());
-        getChildren().addAll(names, aboveBar);
+        getChildren().addAll(Nodes.grow(names), aboveBar);
     }
 
     /** The sortable columns from left to right. */

@@ -91,10 +91,6 @@ final class ColumnResizeHandle extends Region {
         resizeRelocate(Math.rint(edge - WIDTH / 2), 0, WIDTH, height);
     }
 
-    private double width() {
-        return label.getWidth();
-    }
-
     private void set(double width) {
         resize.accept(Math.max(ColumnWidths.MIN_WIDTH, Math.min(width, header.maxColumnWidth(label))));
         notifyAccessibleAttributeChanged(AccessibleAttribute.VALUE);
@@ -104,7 +100,7 @@ final class ColumnResizeHandle extends Region {
         if (press.getButton() == MouseButton.PRIMARY) {
             requestFocus();
             pressedAt = press.getSceneX();
-            pressedWidth = width();
+            pressedWidth = label.getWidth();
             press.consume();
         }
     }
@@ -125,8 +121,8 @@ final class ColumnResizeHandle extends Region {
 
     private void pressed(KeyEvent press) {
         switch (press.getCode()) {
-            case LEFT -> set(width() - direction * STEP);
-            case RIGHT -> set(width() + direction * STEP);
+            case LEFT -> set(label.getWidth() - direction * STEP);
+            case RIGHT -> set(label.getWidth() + direction * STEP);
             case ENTER -> fit();
             default -> {
                 return;
@@ -138,7 +134,7 @@ final class ColumnResizeHandle extends Region {
     @Override
     public @Nullable Object queryAccessibleAttribute(AccessibleAttribute attribute, Object... parameters) {
         return switch (attribute) {
-            case VALUE -> width();
+            case VALUE -> label.getWidth();
             case MIN_VALUE -> ColumnWidths.MIN_WIDTH;
             case MAX_VALUE -> header.maxColumnWidth(label);
             case ORIENTATION -> Orientation.HORIZONTAL;
@@ -149,8 +145,8 @@ final class ColumnResizeHandle extends Region {
     @Override
     public void executeAccessibleAction(AccessibleAction action, Object... parameters) {
         switch (action) {
-            case INCREMENT, BLOCK_INCREMENT -> set(width() + STEP);
-            case DECREMENT, BLOCK_DECREMENT -> set(width() - STEP);
+            case INCREMENT, BLOCK_INCREMENT -> set(label.getWidth() + STEP);
+            case DECREMENT, BLOCK_DECREMENT -> set(label.getWidth() - STEP);
             default -> super.executeAccessibleAction(action, parameters);
         }
     }

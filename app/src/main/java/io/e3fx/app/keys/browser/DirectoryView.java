@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.value.ObservableValue;
@@ -43,7 +42,6 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
@@ -84,7 +82,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     private final Breadcrumb breadcrumb;
     private final Label summary = Nodes.label("", "footer-text");
     private final Label sorting = Nodes.truncating(Nodes.label("", "footer-text"));
-    private final HBox footer = new HBox(summary, Nodes.spacer(), sorting);
+    private final HBox footer = Nodes.row("pane-footer", summary, Nodes.spacer(), sorting);
     private final Label queueNote = Nodes.paragraph("", "remark", "page-note");
     private final DirectoryTableViewModel rows;
     private final Actions actions;
@@ -131,20 +129,18 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         Button columnButton = Nodes.button(Icon.CHEVRON_DOWN, texts.get("directory.columns"), () -> {}, Styles.FLAT);
         columnButton.setId("directory-columns");
         addKey = Nodes.button(
-                Icon.ADD_KEY, texts.get("directory.newKey"), () -> withShown(actions::newKey), Styles.ACCENT);
+                Icon.ADD_KEY, texts.get("directory.newKey"), () -> shown.ifPresent(actions::newKey), Styles.ACCENT);
         addDirectory = Nodes.button(
-                Icon.ADD_DIRECTORY, texts.get("directory.newDirectory"), () -> withShown(actions::newDirectory));
+                Icon.ADD_DIRECTORY, texts.get("directory.newDirectory"), () -> shown.ifPresent(actions::newDirectory));
         Nodes.show(addDirectory, actions.hasDirectories());
         // A fixed preference, so that the buttons are in the same place for every path.
         breadcrumb.setPrefWidth(MIN_PATH_WIDTH);
         HBox header =
                 new WrappingRow("pane-header", Nodes.grow(breadcrumb), columnButton, addDirectory, addKey, delete);
-        footer.getStyleClass().add("pane-footer");
         setTop(new VBox(header));
         rows = new DirectoryTableViewModel(model, browsing, background, this::visibleRows, this::refresh);
         table = new ChildTable(model, texts, clock, actions::open, rows::cells);
         subscriptions.add(model.previews().add(new RowPreviews.Viewport(this::visible, this::refresh)));
-        VBox.setVgrow(table, Priority.ALWAYS);
         table.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
             if (Shortcuts.goesToParent(press)) {
                 press.consume();
@@ -174,9 +170,9 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         }));
         subscriptions.add(model.selectionProperty().subscribe((_, _) -> showSelection()));
         subscriptions.add(columnHeader.follow());
-        children = new VBox(columnHeader, table);
+        children = new VBox(columnHeader, Nodes.grow(table));
         setCenter(new StackPane(children, empty));
-        setBottom(new VBox(Nodes.shownWhen(queueNote, queueNote.textProperty().isNotEmpty()), footer));
+        setBottom(new VBox(Nodes.hiddenWhenEmpty(queueNote), footer));
         Ticker ticking = new Ticker(clock, TICK, table::tick);
         subscriptions.add(ticking.playWhileOnScreen(this));
         subscriptions.add(model.subscribe((_, _) -> refresh()));
@@ -269,10 +265,9 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
 
     /** Returns the visible rows, plus the directory itself because the footer shows its key count. */
     private Stream<TreeEntry> visible() {
-        List<ChildRow> rows = table.showingCells();
+        List<TreeEntry> rows = visibleRows();
         return Stream.concat(
-                shown.filter(_ -> !rows.isEmpty()).map(path -> TreeEntry.directory(path, 0)).stream(),
-                rows.stream().flatMap(row -> row.entry().stream()));
+                shown.filter(_ -> !rows.isEmpty()).map(path -> TreeEntry.directory(path, 0)).stream(), rows.stream());
     }
 
     private void refresh() {
@@ -352,9 +347,5 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         String level = status.map(row -> KeyCell.status(row, texts))
                 .orElseGet(() -> texts.get("directory.summary", listed.keyCount(), listed.directoryCount()));
         return total.map(keys -> texts.get("directory.total", keys, level)).orElse(level);
-    }
-
-    private void withShown(Consumer<TreePath> action) {
-        shown.ifPresent(action);
     }
 }

@@ -32,7 +32,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 
@@ -59,9 +58,9 @@ final class KeyCell extends HBox {
     private final SiblingName name = new SiblingName("key-name");
     private final IconView star = new IconView(Icon.STAR);
     private final IconView bell = new IconView(Icon.BELL);
-    private final Label draft = Nodes.label("\u25CF", "draft-dot");
-    private final Label preview = Nodes.label("", "key-preview");
-    private final Label badge = Nodes.label("", "badge");
+    private final Label draft = Nodes.unshrinkable(Nodes.label("\u25CF", "draft-dot"));
+    private final Label preview = Nodes.grow(Nodes.label("", "key-preview"));
+    private final Label badge = Nodes.unshrinkable(Nodes.label("", "badge"));
     private final ChangeMark mark;
     private final Button cancel;
 
@@ -101,13 +100,10 @@ final class KeyCell extends HBox {
         setAlignment(Pos.CENTER_LEFT);
         name.setMinWidth(0);
         arrow.getStyleClass().add("key-arrow");
-        badge.setMinWidth(USE_PREF_SIZE);
-        draft.setMinWidth(USE_PREF_SIZE);
         // The value preview fills whatever width remains, and never takes width from the name.
         preview.setMinWidth(0);
         preview.setPrefWidth(0);
         preview.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(preview, Priority.ALWAYS);
         cancel = Nodes.iconButton(
                 Icon.CLOSE, Shortcuts.label(texts, texts.get("tree.loading.cancel"), "Esc"), this::cancel, "small");
         cancel.setFocusTraversable(false);

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.events;
 import io.e3fx.app.page.MarkedKeys;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
@@ -14,7 +15,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.util.Subscription;
 
 /**
  * Collects other clients' changes to watched keys and directories until the user has seen them. Confined to the FX
@@ -31,11 +31,10 @@ final class WatchedKeysViewModel implements AutoCloseable {
     private final MarkedKeys marked;
     private final Predicate<? super Event> isOwn;
     private final Duration pause;
-    private final Background background;
+    private final Latest waiting;
     private final InstantSource clock;
     private final ReadOnlyObjectWrapper<List<ObservedEvent>> unseen = new ReadOnlyObjectWrapper<>(List.of());
     private EventRing events = newRing();
-    private Subscription waiting = Subscription.EMPTY;
     private boolean isWaiting;
 
     /**
@@ -53,7 +52,7 @@ final class WatchedKeysViewModel implements AutoCloseable {
         this.marked = marked;
         this.isOwn = isOwn;
         this.pause = pause;
-        this.background = background;
+        waiting = new Latest(background);
         this.clock = clock;
     }
 
@@ -83,15 +82,10 @@ final class WatchedKeysViewModel implements AutoCloseable {
     private void publishLater() {
         if (!isWaiting) {
             isWaiting = true;
-            waiting = background.runInterruptibly(
-                    () -> {
-                        background.scheduler().sleep(pause);
-                        return pause;
-                    },
-                    _ -> {
-                        isWaiting = false;
-                        publish();
-                    });
+            waiting.run(pause, () -> true, _ -> {
+                isWaiting = false;
+                publish();
+            });
         }
     }
 
@@ -125,7 +119,7 @@ final class WatchedKeysViewModel implements AutoCloseable {
 
     @Override
     public void close() {
-        waiting.unsubscribe();
+        waiting.cancel();
     }
 
     private static EventRing newRing() {

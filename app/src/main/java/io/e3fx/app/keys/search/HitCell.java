@@ -21,7 +21,7 @@ import javafx.scene.control.Tooltip;
 final class HitCell extends ListCell<Hit> {
     private final IconView glyph = new IconView(Icon.KEY);
     private final SiblingName name = new SiblingName("key-name");
-    private final Label badge = Nodes.label("", "badge");
+    private final Label badge = Nodes.hiddenWhenEmpty(Nodes.unshrinkable(Nodes.label("", "badge")));
     private final Label directory = Nodes.label("", "key-preview");
     private final ExcerptLine excerpt = new ExcerptLine();
     private final ChangeMark mark;
@@ -45,7 +45,6 @@ final class HitCell extends ListCell<Hit> {
         this.icon = icon;
         this.badgeText = badgeText;
         setPrefWidth(0);
-        badge.setMinWidth(USE_PREF_SIZE);
         name.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
         directory.setTextOverrun(OverrunStyle.LEADING_ELLIPSIS);
         setOnMouseEntered(_ -> setTooltip(isEmpty() ? null : new Tooltip(getAccessibleText())));
@@ -76,7 +75,6 @@ final class HitCell extends ListCell<Hit> {
             badge.setText(badgeText.apply(hit));
             Nodes.show(directory, !hit.key().parent().isRoot());
             Nodes.show(excerpt, line.isPresent());
-            Nodes.show(badge, !badge.getText().isEmpty());
             String change = mark.show(keys.marks().of(hit.key(), hit.isDirectory()), hit.isDirectory());
             String path = (hit.isDirectory() ? hit.key().prefix() : hit.key().bytes()).toString();
             setAccessibleText(

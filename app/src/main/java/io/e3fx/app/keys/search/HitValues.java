@@ -19,7 +19,7 @@ import java.util.SequencedMap;
 import java.util.function.Supplier;
 
 /** Reads the values of the visible results of a search by name, in either API. Confined to the FX thread. */
-final class HitValues implements AutoCloseable {
+final class HitValues {
 
     /** Bounds the response, because etcd can neither truncate values nor report their sizes. */
     static final int MAX_KEYS_PER_REQUEST = 8;
@@ -61,11 +61,6 @@ final class HitValues implements AutoCloseable {
         reads.cancel();
         isBusy = false;
         previews.clear();
-    }
-
-    @Override
-    public void close() {
-        clear();
     }
 
     private boolean isDue(Hit hit) {

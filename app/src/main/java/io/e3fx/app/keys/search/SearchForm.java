@@ -23,10 +23,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckMenuItem;
-import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.RadioMenuItem;
-import javafx.scene.control.ToggleGroup;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
@@ -182,16 +179,7 @@ final class SearchForm extends VBox {
     private <T> Property<T> choice(String name, T[] choices) {
         Property<T> value = new SimpleObjectProperty<>(choices[0]);
         Function<T, String> text = choice -> texts.get("search." + name + "." + choice);
-        Menu menu = new Menu(texts.get("search." + name));
-        ToggleGroup group = new ToggleGroup();
-        for (T choice : choices) {
-            RadioMenuItem item = new RadioMenuItem(text.apply(choice));
-            item.setToggleGroup(group);
-            item.setOnAction(_ -> value.setValue(choice));
-            value.subscribe(now -> item.setSelected(now.equals(choice)));
-            menu.getItems().add(item);
-        }
-        options.getItems().add(menu);
+        options.getItems().add(Nodes.choiceMenu(texts.get("search." + name), List.of(choices), value, text));
         chip(name, value, text);
         return value;
     }

@@ -1,6 +1,5 @@
 package io.e3fx.app.keys.search;
 
-import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.search.SearchViewModel.State;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
@@ -19,6 +18,7 @@ import io.e3fx.keyspace.tree.TtlRun;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -77,18 +77,14 @@ final class SearchView extends BorderPane {
                 this::hitsOnScreen,
                 this::refreshCells,
                 page.context().background());
-        page.scope().add(values::close);
+        page.scope().add(values::clear);
         model.onReset(values::clear);
         page.scope().add(isOnScreen.subscribe((_, _) -> refreshCells()));
         getStyleClass().add("search");
         list.setId("search-results");
         list.setAccessibleText(page.text("search.accessible"));
         list.setCellFactory(_ -> cell());
-        RowClicks.<Hit>install(list, RowClicks::item, (hit, click) -> {
-            if (click.getClickCount() == 2) {
-                open.accept(hit);
-            }
-        });
+        RowClicks.onDoubleClick(list, open);
         list.setMinHeight(0);
         list.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         selection.setSelectionMode(SelectionMode.MULTIPLE);
@@ -100,29 +96,11 @@ final class SearchView extends BorderPane {
         form.order().subscribe((_, _) -> refreshCells());
         page.scope().add(keys.subscribe((_, _) -> refreshCells()));
         ObservableValue<Boolean> hasTtls = model.resultsProperty().map(_ -> hasTtlFilter());
+        Button extend = ttlAction("extend", operations, new TtlRun.Change.Extend(TTL_EXTENSION), TtlRun.Notice.QUIET);
+        Button keep = ttlAction("keep", operations, new TtlRun.Change.Remove(), TtlRun.Notice.NOTIFY);
         FlowPane actions = new FlowPane(
-                Nodes.shownWhen(
-                        action(
-                                "extend",
-                                AppCommand.TTL,
-                                () -> operations
-                                        .ttls()
-                                        .change(
-                                                page.cluster().selection(),
-                                                new TtlRun.Change.Extend(TTL_EXTENSION),
-                                                TtlRun.Notice.QUIET)),
-                        hasTtls),
-                Nodes.shownWhen(
-                        action(
-                                "keep",
-                                AppCommand.TTL,
-                                () -> operations
-                                        .ttls()
-                                        .change(
-                                                page.cluster().selection(),
-                                                new TtlRun.Change.Remove(),
-                                                TtlRun.Notice.NOTIFY)),
-                        hasTtls),
+                Nodes.shownWhen(extend, hasTtls),
+                Nodes.shownWhen(keep, hasTtls),
                 replaceButton(operations),
                 action("copy", AppCommand.COPY_PATH, this::copy),
                 action("time", AppCommand.TTL, () -> commands.run(AppCommand.TTL)),
@@ -227,8 +205,7 @@ final class SearchView extends BorderPane {
     }
 
     private Button action(String name, AppCommand needed, Runnable action) {
-        Button button = page.controls("search").named(name, new Button(), Styles.SMALL);
-        button.setOnAction(_ -> action.run());
+        Button button = page.controls("search").button(name, action);
         page.scope()
                 .onChange(
                         () -> button.setDisable(selection.getSelectedItem() == null
@@ -236,6 +213,13 @@ final class SearchView extends BorderPane {
                         selection.selectedItemProperty(),
                         commands.enabledProperty(needed));
         return button;
+    }
+
+    private Button ttlAction(String name, OperationCommands operations, TtlRun.Change change, TtlRun.Notice notice) {
+        return action(
+                name,
+                AppCommand.TTL,
+                () -> operations.ttls().change(page.cluster().selection(), change, notice));
     }
 
     private Button replaceButton(OperationCommands operations) {
@@ -318,23 +302,17 @@ final class SearchView extends BorderPane {
         if (form.order().getValue() == Hit.Order.MODIFIED) {
             return hit.modRevision() == 0 ? "" : Texts.number(hit.modRevision());
         }
-        boolean countsDown = !page.cluster().session().isSnapshot()
-                && !page.cluster().source().isPast();
-        if (hasTtlFilter() && hit.lease() != 0) {
-            return model.timeLeft(hit.lease())
-                    .filter(_ -> countsDown)
-                    .map(left -> left.text(page.context().texts()))
-                    .orElseGet(() -> page.text("details.lease"));
+        if (!hasTtlFilter()) {
+            return "";
         }
-        return hasTtlFilter()
-                ? hit.expiration()
-                        .filter(_ -> countsDown)
-                        .map(end -> page.context()
-                                .texts()
-                                .duration(
-                                        Duration.between(page.context().clock().instant(), end)))
-                        .orElseGet(() -> page.text("details.lease"))
-                : "";
+        boolean countsDown =
+                !page.session().isSnapshot() && !page.cluster().source().isPast();
+        Texts texts = page.context().texts();
+        Instant now = page.context().clock().instant();
+        Optional<String> left = hit.lease() != 0
+                ? model.timeLeft(hit.lease()).map(time -> time.text(texts))
+                : hit.expiration().map(end -> texts.duration(Duration.between(now, end)));
+        return left.filter(_ -> countsDown).orElseGet(() -> page.text("details.lease"));
     }
 
     private void tick() {

@@ -117,9 +117,7 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
             shown.add(handle);
         }
         boolean hadFocus = strip.getChildren().stream().anyMatch(Node::isFocused);
-        if (!strip.getChildren().equals(shown)) {
-            strip.getChildren().setAll(shown);
-        }
+        Nodes.setChildren(strip, shown);
         Nodes.show(this, !shown.isEmpty());
         Optional<KeyTabHandle> selected = now.shown().map(handles::get);
         selectedIndex.set(selected.map(shown::indexOf).orElse(-1));

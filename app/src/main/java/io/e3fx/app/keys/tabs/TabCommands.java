@@ -8,6 +8,7 @@ import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import javafx.scene.Node;
@@ -61,14 +62,9 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
 
     /** Closes the active tab; returns false if there is none. */
     public boolean closeShown() {
-        return tabs.tabsProperty()
-                .get()
-                .shown()
-                .map(path -> {
-                    close(path::equals);
-                    return true;
-                })
-                .orElse(false);
+        Optional<TreePath> shown = tabs.tabsProperty().get().shown();
+        shown.ifPresent(path -> close(path::equals));
+        return shown.isPresent();
     }
 
     @Override

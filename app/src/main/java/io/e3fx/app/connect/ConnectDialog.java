@@ -306,8 +306,7 @@ public final class ConnectDialog extends RequestDialog {
         Nodes.show(remedies, !advised.isEmpty());
         fields.markInvalid(error.map(wrong -> Setting.of(wrong.field()))
                 .or(() -> advised.stream().findFirst()));
-        showError(error.map(wrong -> texts.get("connect.wrong." + wrong.field(), wrong.details()))
-                .orElse(""));
+        error.ifPresentOrElse(this::showInvalid, () -> showError(""));
         action().setDisable(isChecking);
         if (isChecking || isDone) {
             scrollToEnd();

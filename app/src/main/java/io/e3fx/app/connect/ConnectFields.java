@@ -15,11 +15,9 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.text.GoFormat;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
@@ -103,8 +101,7 @@ final class ConnectFields extends VBox {
         nameProblem = saved.label("name.problem", "field-problem");
         name.textProperty().subscribe((_, _) -> nameProblem.setText(""));
         address.setPromptText(DEFAULT_ADDRESS);
-        pastedNotes = ui.id("pasted", RequestDialog.message(""));
-        showNotes(List.of());
+        pastedNotes = ui.label("pasted", "dialog-sentence");
         start.setPromptText(TreePath.ROOT.toString());
         mapping.setPrefRowCount(4);
         sections = new Sections(ui);
@@ -279,7 +276,6 @@ final class ConnectFields extends VBox {
     private void showNotes(List<PastedConnection.Note> notes) {
         pastedNotes.setText(ui.texts()
                 .join(notes.stream().map(note -> ui.text("pasted." + note.name(), note.subject(), note.address()))));
-        Nodes.show(pastedNotes, !notes.isEmpty());
     }
 
     private void useRemoteFiles() {
@@ -378,23 +374,12 @@ final class ConnectFields extends VBox {
                                 serverName.getText()),
                         mapping.getText(),
                         start.getText(),
-                        cautions(),
+                        Connection.cautions(kind.getValue(), readOnly.isSelected()),
                         separator.getValue(),
                         ssh.getText(),
                         command.getText(),
                         metrics.getText(),
                         sshKey.textField().getText()));
-    }
-
-    private Set<WriteCaution> cautions() {
-        Set<WriteCaution> cautions = EnumSet.noneOf(WriteCaution.class);
-        if (readOnly.isSelected()) {
-            cautions.add(WriteCaution.READ_ONLY);
-        }
-        if (kind.getValue() == Connection.Kind.PRODUCTION) {
-            cautions.add(WriteCaution.PRODUCTION);
-        }
-        return Set.copyOf(cautions);
     }
 
     private static HBox row(Node... fields) {

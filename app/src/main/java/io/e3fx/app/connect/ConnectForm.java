@@ -65,14 +65,7 @@ public record ConnectForm(
         metrics = metrics.strip();
         sshKey = ssh.isEmpty() ? "" : sshKey.strip();
         if (ssh.isEmpty()) {
-            files = new Files(
-                    files.ca(),
-                    files.certificate(),
-                    files.key(),
-                    files.password(),
-                    files.check(),
-                    Location.LOCAL,
-                    files.serverName());
+            files = files.with(files.password(), Location.LOCAL);
         }
     }
 
@@ -112,6 +105,10 @@ public record ConnectForm(
                     files.check(),
                     location,
                     files.serverName().orElse(""));
+        }
+
+        private Files with(String otherPassword, Location otherLocation) {
+            return new Files(ca, certificate, key, otherPassword, check, otherLocation, serverName);
         }
 
         private static String text(Optional<Path> file) {
@@ -172,14 +169,7 @@ public record ConnectForm(
                 addresses,
                 user,
                 userPassword,
-                new Files(
-                        files.ca(),
-                        files.certificate(),
-                        files.key(),
-                        keyPassword,
-                        files.check(),
-                        files.location(),
-                        files.serverName()),
+                files.with(keyPassword, files.location()),
                 mapping,
                 start,
                 cautions,

@@ -1,5 +1,6 @@
 package io.e3fx.app.connect;
 
+import io.e3fx.app.connect.ConnectForm.InvalidFieldException;
 import io.e3fx.app.session.check.CheckResult;
 import io.e3fx.app.session.check.CheckStep;
 import io.e3fx.app.session.check.ConnectionCheck;
@@ -11,6 +12,7 @@ import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.TunnelException;
 import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Environment;
@@ -21,7 +23,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import javafx.util.Subscription;
 
 /**
  * Runs a cancellable, step-by-step connection check and reports the connection if it is usable. Confined to the FX
@@ -38,19 +39,16 @@ public final class ConnectViewModel implements AutoCloseable {
         OUTDATED
     }
 
-    /** A validation error in one field of the form. */
-    public record FieldError(ConnectForm.Field field, String details) {}
-
     private final Background background;
     private final Environment environment;
     private final Tunnels tunnels;
     private final ReadOnlyObjectWrapper<Phase> phase = new ReadOnlyObjectWrapper<>(Phase.IDLE);
     private final ReadOnlyObjectWrapper<CheckResult> result = new ReadOnlyObjectWrapper<>(CheckResult.NOTHING);
-    private final ReadOnlyObjectWrapper<Optional<FieldError>> fieldError =
+    private final ReadOnlyObjectWrapper<Optional<InvalidFieldException>> fieldError =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<List<Endpoint>> otherMembers = new ReadOnlyObjectWrapper<>(List.of());
     private Optional<ConnectForm> checkedForm = Optional.empty();
-    private Subscription running = Subscription.EMPTY;
+    private final Latest running;
     private int run;
     private boolean usesTunnel;
     private ProcessTunnel.Hold tunnel = () -> {};
@@ -59,6 +57,7 @@ public final class ConnectViewModel implements AutoCloseable {
     public ConnectViewModel(Background background, Environment environment, Tunnels tunnels) {
         this.tunnels = tunnels;
         this.background = background;
+        running = new Latest(background);
         this.environment = environment;
     }
 
@@ -71,7 +70,7 @@ public final class ConnectViewModel implements AutoCloseable {
         return result.getReadOnlyProperty();
     }
 
-    public ReadOnlyObjectProperty<Optional<FieldError>> fieldErrorProperty() {
+    public ReadOnlyObjectProperty<Optional<InvalidFieldException>> fieldErrorProperty() {
         return fieldError.getReadOnlyProperty();
     }
 
@@ -99,8 +98,7 @@ public final class ConnectViewModel implements AutoCloseable {
         fieldError.set(Optional.empty());
         result.set(CheckResult.NOTHING);
         phase.set(Phase.CHECKING);
-        running = background.request(
-                () -> checkNow(form, expectedId, runId), outcome -> finish(outcome, onUsable), _ -> cancel());
+        running.request(() -> checkNow(form, expectedId, runId), outcome -> finish(outcome, onUsable), _ -> cancel());
     }
 
     boolean isChecking(SshHost host) {
@@ -122,8 +120,7 @@ public final class ConnectViewModel implements AutoCloseable {
         run++;
         checkedForm = Optional.empty();
         otherMembers.set(List.of());
-        running.unsubscribe();
-        running = Subscription.EMPTY;
+        running.cancel();
         phase.set(
                 switch (phase.get()) {
                     case IDLE, CHECKING -> Phase.IDLE;
@@ -174,7 +171,8 @@ public final class ConnectViewModel implements AutoCloseable {
     }
 
     /** The result of a check, built on a background thread. */
-    private record Outcome(Optional<ConnectionSettings> access, CheckResult result, Optional<FieldError> fieldError) {}
+    private record Outcome(
+            Optional<ConnectionSettings> access, CheckResult result, Optional<InvalidFieldException> fieldError) {}
 
     private Outcome checkNow(ConnectForm form, Optional<String> expectedId, int runId) throws InterruptedException {
         long startNanos = environment.scheduler().nanoTime();
@@ -190,11 +188,8 @@ public final class ConnectViewModel implements AutoCloseable {
             var failed = new CheckResult.Step.Failed(
                     environment.scheduler().since(startNanos), new ConnectionFinding.Ssh(e.failure()));
             return new Outcome(Optional.empty(), CheckResult.NOTHING.with(CheckStep.SSH, failed), Optional.empty());
-        } catch (ConnectForm.InvalidFieldException e) {
-            return new Outcome(
-                    Optional.empty(),
-                    CheckResult.NOTHING,
-                    Optional.of(new FieldError(e.field(), String.valueOf(e.getMessage()))));
+        } catch (InvalidFieldException e) {
+            return new Outcome(Optional.empty(), CheckResult.NOTHING, Optional.of(e));
         }
     }
 
@@ -221,7 +216,7 @@ public final class ConnectViewModel implements AutoCloseable {
                 instanceof CheckResult.Step.Warned(var _, ConnectionFinding.DifferentClusters _);
         if (checkedForm.isPresent() && outcome.result().isUsable() && !isSplit) {
             ConnectionSettings access = checked.orElseThrow();
-            running = background.runInterruptibly(() -> OtherMembers.find(access), otherMembers::set);
+            running.run(() -> OtherMembers.find(access), otherMembers::set);
         }
     }
 

@@ -9,7 +9,9 @@ import io.e3fx.app.ssh.SshHost;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import java.net.URI;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A connection as the user saves it. Immutable.
@@ -64,6 +66,18 @@ public record Connection(
     /** Creates an unsaved connection. */
     public static Connection of(ConnectForm form) {
         return new Connection("", "", Kind.OTHER, Colour.NONE, Optional.empty(), Secrets.ASKED, form);
+    }
+
+    /** The cautions of a connection that has these settings. */
+    static Set<WriteCaution> cautions(Kind kind, boolean isReadOnly) {
+        Set<WriteCaution> cautions = EnumSet.noneOf(WriteCaution.class);
+        if (isReadOnly) {
+            cautions.add(WriteCaution.READ_ONLY);
+        }
+        if (kind == Kind.PRODUCTION) {
+            cautions.add(WriteCaution.PRODUCTION);
+        }
+        return Set.copyOf(cautions);
     }
 
     /** Returns a copy whose form fields are filled in from the given settings. Passwords are left blank. */

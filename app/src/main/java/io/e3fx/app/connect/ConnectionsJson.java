@@ -16,7 +16,6 @@ import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.keyspace.syntax.Format;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -206,13 +205,7 @@ public final class ConnectionsJson {
         Kind kind = json.fields().containsKey("kind")
                 ? value(Kind.values(), json.text("kind")).orElse(Kind.PRODUCTION)
                 : Kind.OTHER;
-        Set<WriteCaution> cautions = EnumSet.noneOf(WriteCaution.class);
-        if (!json.fields().getOrDefault(READ_ONLY, false).equals(false)) {
-            cautions.add(WriteCaution.READ_ONLY);
-        }
-        if (kind == Kind.PRODUCTION) {
-            cautions.add(WriteCaution.PRODUCTION);
-        }
+        boolean isReadOnly = !json.fields().getOrDefault(READ_ONLY, false).equals(false);
         ConnectForm.Location location =
                 value(ConnectForm.Location.values(), json.text("tlsFiles")).orElse(ConnectForm.Location.LOCAL);
         // An earlier e3fx release may have saved this connection without its tunnel settings. In that case, leave the
@@ -240,7 +233,7 @@ public final class ConnectionsJson {
                                 json.text("serverName")),
                         json.text("mapping"),
                         start,
-                        cautions,
+                        Connection.cautions(kind, isReadOnly),
                         separator,
                         json.text("ssh"),
                         json.text("command"),

@@ -41,11 +41,8 @@ public record KeychainEdit(Map<String, String> stored, Set<String> deleted, Map<
 
     /** Deletes the entries that only the connections in {@code before} use. */
     public static KeychainEdit between(List<Connection> before, List<Connection> after) {
-        Set<String> used = entries(after).collect(Collectors.toSet());
-        return new KeychainEdit(
-                Map.of(),
-                entries(before).filter(entry -> !used.contains(entry)).collect(Collectors.toUnmodifiableSet()),
-                Map.of());
+        Set<String> former = entries(before).collect(Collectors.toSet());
+        return new KeychainEdit(Map.of(), former, Map.of()).sparing(after);
     }
 
     /**

@@ -2,7 +2,6 @@ package io.e3fx.app.local;
 
 import io.e3fx.app.connect.snapshot.BackupTask;
 import io.e3fx.app.connect.snapshot.BackupTexts;
-import io.e3fx.app.connect.snapshot.LaterWritesBanner;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.PathField;
@@ -114,7 +113,7 @@ final class BackupField extends VBox {
         backup = Optional.of(opened.backup());
         opened.backup().report().ifPresent(report -> new BackupTexts(texts).show(recovery, report));
         opened.backup().refusal().ifPresent(refusal -> new BackupTexts(texts).show(recovery, refusal));
-        LaterWritesBanner.show(laterWrites, opened.laterWrites(), texts);
+        new BackupTexts(texts).show(laterWrites, opened.laterWrites());
         warning.set(laterWrites.isVisible()
                 || (recovery.isVisible() && recovery.toneProperty().get() != Banner.Tone.INFO));
         if (!warning.get()) {

@@ -18,6 +18,12 @@ public interface ClusterControl {
         DETACHED
     }
 
+    /** A blocking change or check of a cluster. */
+    @FunctionalInterface
+    interface Work {
+        void run() throws ClusterException, InterruptedException;
+    }
+
     /** Follows one start, and receives the cluster's events for as long as the app owns it. Thread-safe. */
     interface StartListener extends ClusterListener {
         /** The members have their folders and ports. */

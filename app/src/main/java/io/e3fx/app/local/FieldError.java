@@ -9,7 +9,7 @@ import javafx.scene.control.TextField;
 
 /** The error below a text field. It stays until the text changes. */
 final class FieldError {
-    private final Label label = Nodes.paragraph("", "field-problem");
+    private final Label label = Nodes.hiddenWhenEmpty(Nodes.paragraph("", "field-problem"));
     private final TextField input;
 
     FieldError(TextField input) {
@@ -45,7 +45,6 @@ final class FieldError {
 
     private void set(String message) {
         label.setText(message);
-        Nodes.show(label, !message.isEmpty());
         input.setAccessibleHelp(message);
         input.pseudoClassStateChanged(Styles.STATE_DANGER, !message.isEmpty());
     }

@@ -14,12 +14,6 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 /** Holds the latest state of a local cluster. One read runs at a time, so the state never goes back. Confined to the FX thread. */
 final class LocalStatePoll {
 
-    /** A blocking change of the cluster. */
-    @FunctionalInterface
-    interface Change {
-        void apply() throws ClusterException, InterruptedException;
-    }
-
     /** Older responses are ignored, because their tab may have been closed. A hidden tab polls every 20 s. */
     private static final Duration MAX_RESPONSE_AGE = Duration.ofSeconds(25);
 
@@ -44,14 +38,14 @@ final class LocalStatePoll {
     }
 
     /** Applies the change in the background. Passes its error, if any, to {@code done} once the state shows its effect. */
-    void change(Change change, Consumer<Optional<String>> done) {
+    void change(ClusterControl.Work change, Consumer<Optional<String>> done) {
         Consumer<Optional<String>> finish = problem -> refresh(() -> done.accept(problem));
         background.change(() -> attempt(change), finish, defect -> finish.accept(Optional.of(texts.describe(defect))));
     }
 
-    private Optional<String> attempt(Change change) throws InterruptedException {
+    private Optional<String> attempt(ClusterControl.Work change) throws InterruptedException {
         try {
-            change.apply();
+            change.run();
             return Optional.empty();
         } catch (ClusterException failure) {
             return Optional.of(texts.message(failure));

@@ -221,12 +221,8 @@ public final class LocalViewModel implements AutoCloseable {
             pending.set(Pending.STOP);
             background.execute(control::close);
         } else if (canStop()) {
-            stopMembers();
+            stopMembers(_ -> {});
         }
-    }
-
-    private void stopMembers() {
-        stopMembers(_ -> {});
     }
 
     private void stopMembers(Consumer<Optional<String>> done) {
@@ -272,7 +268,7 @@ public final class LocalViewModel implements AutoCloseable {
     }
 
     /** Stores settings. A running cluster restarts, also if they are rejected. {@code done} receives the error, if any. */
-    void configure(LocalStatePoll.Change store, Consumer<Optional<String>> done) {
+    void configure(ClusterControl.Work store, Consumer<Optional<String>> done) {
         if (isStopped()) {
             poll.change(store, problem -> {
                 if (problem.isEmpty()) {
@@ -298,7 +294,7 @@ public final class LocalViewModel implements AutoCloseable {
                 log.begin(change).andThen(done));
     }
 
-    private void stopAndChange(LocalStatePoll.Change change, Consumer<Optional<String>> done) {
+    private void stopAndChange(ClusterControl.Work change, Consumer<Optional<String>> done) {
         if (pending.get() != Pending.NONE) {
             done.accept(Optional.of(texts.texts().get("local.pending")));
             return;
@@ -494,7 +490,7 @@ public final class LocalViewModel implements AutoCloseable {
                 if (!state().exists()) {
                     setRequest(ClusterRequest.ANY);
                 }
-                stopMembers();
+                stopMembers(_ -> {});
                 return;
             }
             if (problem.isPresent()) {

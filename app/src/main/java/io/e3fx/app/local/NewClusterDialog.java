@@ -10,7 +10,6 @@ import io.e3fx.launcher.cli.eject.Programs;
 import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cluster.ClusterMove;
 import io.e3fx.launcher.cluster.ExtraFlags;
-import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
@@ -44,11 +43,6 @@ public final class NewClusterDialog extends RequestDialog {
         public void discard() {
             release.run();
         }
-    }
-
-    @FunctionalInterface
-    private interface Check {
-        void run() throws ClusterException, InterruptedException;
     }
 
     private final List<String> taken;
@@ -238,7 +232,7 @@ public final class NewClusterDialog extends RequestDialog {
     }
 
     /** Runs the check in the background. If it passes, validates the input again, which may have changed meanwhile. */
-    private void check(Check check, FieldError error, Runnable passed) {
+    private void check(ClusterControl.Work check, FieldError error, Runnable passed) {
         action().setDisable(true);
         checking.run(
                 () -> {

@@ -35,7 +35,7 @@ final class SeedField extends VBox {
     private final FieldError error;
     private final PathField file;
     private final ReadOptionsField options;
-    private final Label note = Nodes.paragraph("", "dialog-sentence");
+    private final Label note = Nodes.hiddenWhenEmpty(Nodes.paragraph("", "dialog-sentence"));
     private final LossesView losses;
     private final Latest reading;
     private final Texts texts;
@@ -83,7 +83,7 @@ final class SeedField extends VBox {
             error.show(texts.get("import.missing"));
             return;
         }
-        show(texts.get("newCluster.seed.reading"));
+        note.setText(texts.get("newCluster.seed.reading"));
         ReadOptionsField.Input input = options.input();
         SeededRequest.Source source = () -> new SpooledFile(path.get(), "", TreePath.SLASH, input.parse());
         reading.<Runnable>request(
@@ -116,7 +116,7 @@ final class SeedField extends VBox {
     }
 
     private void reject(String message) {
-        show("");
+        note.setText("");
         error.show(message);
     }
 
@@ -125,7 +125,7 @@ final class SeedField extends VBox {
         error.clear();
         losses.show(checked.keys().losses());
         boolean isComplete = checked.keys().losses().equals(Losses.NONE);
-        show(isComplete ? "" : texts.get("newCluster.seed.anyway"));
+        note.setText(isComplete ? "" : texts.get("newCluster.seed.anyway"));
         if (isComplete) {
             proceed.run();
         }
@@ -147,11 +147,6 @@ final class SeedField extends VBox {
         read.ifPresent(unused -> unused.keys().close());
         read = Optional.empty();
         error.clear();
-        show("");
-    }
-
-    private void show(String text) {
-        note.setText(text);
-        Nodes.show(note, !text.isEmpty());
+        note.setText("");
     }
 }

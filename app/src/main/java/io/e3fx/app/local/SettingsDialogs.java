@@ -104,7 +104,7 @@ public record SettingsDialogs(
     }
 
     /** Runs before the members stop, so that a typing error interrupts no client. */
-    private LocalStatePoll.Change check(Input input, int currentPort) throws ClusterException, InterruptedException {
+    private ClusterControl.Work check(Input input, int currentPort) throws ClusterException, InterruptedException {
         KnownCluster known = new KnownCluster(cluster.folder());
         var _ = ExtraFlags.check(input.flags());
         MemberQuota.of(input.memory(), input.flags()).requireKeepsData(known);
@@ -142,7 +142,7 @@ public record SettingsDialogs(
                 .submit(done -> configure(sharing(access), () -> known.configureAccess(access), done));
     }
 
-    private void configure(String changes, LocalStatePoll.Change store, Consumer<Optional<String>> done) {
+    private void configure(String changes, ClusterControl.Work store, Consumer<Optional<String>> done) {
         cluster.configure(store, cluster.log().begin(changes).andThen(done));
     }
 

@@ -30,8 +30,7 @@ final class ShareField extends VBox {
         });
         choice.accessibleHelpProperty().bind(effect.textProperty());
         getStyleClass().add("field");
-        getChildren()
-                .addAll(choice, Nodes.shownWhen(effect, effect.textProperty().isNotEmpty()));
+        getChildren().addAll(choice, Nodes.hiddenWhenEmpty(effect));
     }
 
     BooleanProperty selectedProperty() {

@@ -236,24 +236,19 @@ public record AppCommand(
     }
 
     public AppCommand(String name, Icon icon, String shortcut, Place place, Needs needs) {
-        this(name, Optional.of(icon), Optional.of(shortcut), place, needs);
+        this(name, Optional.of(icon), Optional.of(shortcut), place, needs, false);
     }
 
     public AppCommand(String name, Icon icon, Place place, Needs needs) {
-        this(name, Optional.of(icon), Optional.empty(), place, needs);
+        this(name, Optional.of(icon), Optional.empty(), place, needs, false);
     }
 
     public AppCommand(String name, Place place, Needs needs) {
-        this(name, Optional.empty(), Optional.empty(), place, needs);
+        this(name, Optional.empty(), Optional.empty(), place, needs, false);
     }
 
     public AppCommand(String name, String shortcut, Place place, Needs needs) {
-        this(name, Optional.empty(), Optional.of(shortcut), place, needs);
-    }
-
-    /** A command that is not a toggle. */
-    public AppCommand(String name, Optional<Icon> icon, Optional<String> shortcut, Place place, Needs needs) {
-        this(name, icon, shortcut, place, needs, false);
+        this(name, Optional.empty(), Optional.of(shortcut), place, needs, false);
     }
 
     /** Returns a copy of this command that menus show as a {@code CheckMenuItem}. */

@@ -6,6 +6,7 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
@@ -62,7 +63,7 @@ final class CopyCommandDialog {
             Optional<RawRequest> request = requests.getOrDefault(operation.getValue(), Optional.empty());
             line.set(request.flatMap(one -> text.line(program.getValue(), one)));
             String whyNot = page.text(request.isEmpty() ? "copied.line.noRequest" : "copied.line.none");
-            preview.setText(line.get().map(CopyCommandDialog::start).orElse(whyNot));
+            preview.setText(Texts.truncated(line.get().orElse(whyNot), MAX_SHOWN_CHARACTERS));
             form.enabledIf(line.get().isPresent());
         };
         program.valueProperty().subscribe(update);
@@ -74,9 +75,5 @@ final class CopyCommandDialog {
             lastOperation = operation.getValue();
             page.host().copy(line.get().orElseThrow(), page.text("copied.line." + lastProgram));
         });
-    }
-
-    private static String start(String line) {
-        return line.length() > MAX_SHOWN_CHARACTERS ? line.substring(0, MAX_SHOWN_CHARACTERS) + "\u2026" : line;
     }
 }

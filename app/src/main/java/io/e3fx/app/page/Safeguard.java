@@ -8,7 +8,6 @@ import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PopoverButton;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.WriteGate;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.Ttl;
@@ -332,7 +331,6 @@ public final class Safeguard {
     }
 
     private String text(String name, Object... arguments) {
-        Texts texts = context.texts();
-        return texts.get(name, arguments);
+        return context.texts().get(name, arguments);
     }
 }

@@ -64,7 +64,10 @@ public final class ToolPanes extends BorderPane {
 
         VBox rail = Nodes.column("rail");
         StackPane page = holder();
-        BorderPane body = stack(head, page);
+        BorderPane body = new BorderPane();
+        // The head is added first, so that the Tab key reaches it first.
+        body.setTop(head);
+        body.setCenter(page);
         pages = new Deck(rail, content -> {
             head.setCenter(content.equals(section) ? tabs : null);
             page.getChildren().setAll(content);
@@ -97,7 +100,7 @@ public final class ToolPanes extends BorderPane {
      */
     public StringProperty addPage(String id, String title, Icon icon, Node content) {
         Label badge = Nodes.unshrinkable(Nodes.label("", "rail-badge"));
-        Nodes.shownWhen(badge, badge.textProperty().isNotEmpty());
+        Nodes.hiddenWhenEmpty(badge);
         StackPane.setAlignment(badge, Pos.TOP_RIGHT);
         ToggleButton button = new ToggleButton(title, new StackPane(new IconView(icon), badge));
         button.setId("page-" + id);
@@ -241,14 +244,6 @@ public final class ToolPanes extends BorderPane {
 
     private void offer(String id, String title) {
         paletteActions.put(id, new PaletteAction(paletteGroup, title, () -> open(id)));
-    }
-
-    /** Stacks two nodes vertically. The top node is added first, so that the Tab key reaches it first. */
-    private static BorderPane stack(Node top, Node below) {
-        BorderPane pane = new BorderPane();
-        pane.setTop(top);
-        pane.setCenter(below);
-        return pane;
     }
 
     /** Creates a shrinkable container, so that large content cannot push the rail or status line out of the window. */

@@ -66,7 +66,7 @@ final class ClusterTabs implements AutoCloseable {
     private final Texts texts;
 
     ClusterTabs(Window window, PageContext context) {
-        this.runningTasks = new RunningTasks(window, cluster -> title(pane.getTabs(), cluster), context);
+        this.runningTasks = new RunningTasks(window, this::title, context);
         this.mailbox = context.background().mailbox();
         this.texts = context.texts();
         welcome = new Tab(texts.get("welcome.tab"));
@@ -190,38 +190,21 @@ final class ClusterTabs implements AutoCloseable {
      * and v3, appends the API version.
      */
     String title(ShownCluster cluster) {
-        return title(pane.getTabs(), cluster);
+        boolean hasBoth = pagesOf(cluster).filter(ClusterPages::hasOtherApi).isPresent();
+        return hasBoth ? name(cluster) + " " + cluster.session().access().api() : name(cluster);
     }
 
     /** The title without the API version. */
     String name(ShownCluster cluster) {
-        return pane.getTabs().stream()
-                .filter(tab -> page(tab, cluster).isPresent())
-                .findFirst()
-                .map(Tab::getText)
-                .orElse("");
-    }
-
-    private static String title(List<Tab> tabs, ShownCluster cluster) {
-        for (Tab tab : tabs) {
-            if (page(tab, cluster).isPresent()) {
-                boolean hasBoth = pages(tab).orElseThrow().hasOtherApi();
-                return hasBoth
-                        ? tab.getText() + " " + cluster.session().access().api()
-                        : tab.getText();
-            }
-        }
-        return "";
+        return tabOf(cluster).map(Tab::getText).orElse("");
     }
 
     /** Selects the cluster's tab and, within it, the matching keyspace (v2 or v3). */
     void show(ShownCluster cluster) {
-        for (Tab tab : pane.getTabs()) {
-            page(tab, cluster).ifPresent(page -> {
-                pages(tab).orElseThrow().show(page);
-                pane.getSelectionModel().select(tab);
-            });
-        }
+        tabOf(cluster).ifPresent(tab -> {
+            page(tab, cluster).ifPresent(pages(tab).orElseThrow()::show);
+            pane.getSelectionModel().select(tab);
+        });
     }
 
     ObservableValue<Integer> liveCountProperty() {
@@ -293,6 +276,14 @@ final class ClusterTabs implements AutoCloseable {
                 .findFirst();
     }
 
+    Optional<ClusterPages> pagesOf(ShownCluster cluster) {
+        return tabOf(cluster).flatMap(ClusterTabs::pages);
+    }
+
+    Optional<Workspace> workspaceOf(ShownCluster cluster) {
+        return tabOf(cluster).flatMap(tab -> page(tab, cluster));
+    }
+
     /** Marks each tab whose cluster has an alarm or an outage. */
     void showProblems() {
         for (Tab tab : pane.getTabs()) {
@@ -357,12 +348,9 @@ final class ClusterTabs implements AutoCloseable {
      */
     void openSnapshot(SnapshotSummary snapshot, ClusterPages pages) {
         Place place = new Place(List.of(snapshot.path(), snapshot.requestedRevision()), Optional.empty());
-        pane.getTabs().stream()
-                .filter(tab -> place.equals(tab.getUserData()))
-                .findFirst()
-                .ifPresent(this::close);
+        withKey(place.key()).ifPresent(this::close);
         String title = title(snapshot.name(), snapshot);
-        Tab tab = new Tab(find(title).isEmpty() ? title : title(snapshot.path().toString(), snapshot), pages);
+        Tab tab = new Tab(isTaken(title) ? title(snapshot.path().toString(), snapshot) : title, pages);
         tab.setOnClosed(_ -> closeContent(tab));
         tab.setUserData(place);
         showTotal(tab);
@@ -447,10 +435,8 @@ final class ClusterTabs implements AutoCloseable {
         closeContent(tab);
     }
 
-    private Optional<Tab> find(String title) {
-        return pane.getTabs().stream()
-                .filter(tab -> tab.isClosable() && title.equals(tab.getText()))
-                .findFirst();
+    private boolean isTaken(String title) {
+        return pane.getTabs().stream().anyMatch(tab -> tab.isClosable() && title.equals(tab.getText()));
     }
 
     private Optional<Tab> withKey(Object key) {

@@ -182,11 +182,10 @@ final class CommandPalette extends VBox {
     private final class Line extends ListCell<PaletteEntry> {
         private final Label title = Nodes.label("", "palette-title");
         private final Label menu = Nodes.label("", "remark");
-        private final Label shortcut = Nodes.label("", "tag");
-        private final HBox line = new HBox(title, Nodes.grow(menu), Nodes.unshrinkable(shortcut));
+        private final Label shortcut = Nodes.hiddenWhenEmpty(Nodes.label("", "tag"));
+        private final HBox line = Nodes.row("palette-line", title, Nodes.grow(menu), Nodes.unshrinkable(shortcut));
 
         Line() {
-            line.getStyleClass().add("palette-line");
             // A long line shortens its group, instead of its title or widening the list.
             setPrefWidth(0);
             menu.setPrefWidth(0);
@@ -203,7 +202,6 @@ final class CommandPalette extends VBox {
                 title.setGraphic(command.isChecked() ? new IconView(Icon.CHECK) : null);
                 menu.setText(command.group());
                 shortcut.setText(command.shortcut());
-                Nodes.show(shortcut, !command.shortcut().isEmpty());
                 String state = command.isChecked() ? texts.get("palette.checked") : "";
                 setAccessibleText(String.join(", ", command.title(), command.group(), command.shortcut(), state));
             }

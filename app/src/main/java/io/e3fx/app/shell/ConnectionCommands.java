@@ -6,6 +6,7 @@ import io.e3fx.app.connect.ConnectPrompts;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.Connections;
 import io.e3fx.app.connect.ConnectionsJson;
+import io.e3fx.app.connect.ConnectionsView;
 import io.e3fx.app.connect.KeychainEdit;
 import io.e3fx.app.connect.KeychainPasswords;
 import io.e3fx.app.page.PageContext;
@@ -44,7 +45,7 @@ import javafx.stage.FileChooser;
 import javafx.util.Subscription;
 
 /** The commands that open, save, import and export connections. Confined to the FX thread. */
-final class ConnectionCommands implements WelcomePage.Connecting {
+final class ConnectionCommands implements ConnectionsView.Actions {
 
     private final WindowHost host;
     private final RemoteTabs tabs;
@@ -119,8 +120,8 @@ final class ConnectionCommands implements WelcomePage.Connecting {
         tabs.open(access, connection, selects);
     }
 
-    @Override
-    public void showOptions(String addresses) {
+    /** Opens the Connect dialog with the advanced fields, such as user and TLS. */
+    void showOptions(String addresses) {
         Connection connection = newConnection(addresses);
         dialog(connection).show(connection);
     }

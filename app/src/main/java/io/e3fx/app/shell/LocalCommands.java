@@ -20,7 +20,6 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.app.ui.WriteGate;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.ClusterMove;
@@ -32,7 +31,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -40,49 +38,17 @@ import javafx.scene.Node;
 /** The commands for local clusters. Confined to the FX thread. */
 final class LocalCommands implements LocalRow.Actions {
 
-    /** The window operations that these commands need. */
-    interface Place {
-        /** Selects a tab that shows the progress of the cluster's start, or opens one with this title. */
-        void showStart(String title, LocalViewModel cluster, Supplier<Node> startView);
-
-        /** Builds the pages behind that progress, unless the user has closed the tab. */
-        void prepare(LocalViewModel cluster);
-
-        /** Selects the cluster's tab, or opens one with this title. */
-        void show(String title, LocalViewModel cluster);
-
-        /** Opens the cluster's tab, and selects it if the user still waits for it by then. */
-        void open(String title, LocalViewModel cluster, BooleanSupplier isAwaited);
-
-        /** Reports the key of each v2 and v3 draft of the cluster. */
-        void readDrafts(LocalViewModel cluster, Consumer<List<TreePath>> done);
-
-        /** The gate of the cluster's tab. Without a tab, it follows the cluster's stored mark. */
-        WriteGate gate(LocalViewModel cluster);
-
-        ObservableValue<Boolean> isProduction(LocalViewModel cluster);
-
-        /** Ties a mark that an earlier release has stored by address to the cluster, whose ID is about to change. */
-        void keepMark(LocalViewModel cluster);
-
-        /** Makes the cluster's next tab select its keyspace as that of a new cluster does. */
-        void forgetKeyspace(LocalViewModel cluster);
-
-        /** Closes the tabs of a deleted cluster, and deletes its drafts and settings. */
-        void forget(LocalViewModel cluster);
-    }
-
     private static final int MAX_NAMED_DRAFTS = 10;
 
     private final LocalClusters clusters;
-    private final Place place;
+    private final LocalTabs tabs;
     private final WindowHost host;
     private final Background background;
     private final Texts texts;
 
-    LocalCommands(LocalClusters clusters, Place place, WindowHost host, Background background, Texts texts) {
+    LocalCommands(LocalClusters clusters, LocalTabs tabs, WindowHost host, Background background, Texts texts) {
         this.clusters = clusters;
-        this.place = place;
+        this.tabs = tabs;
         this.host = host;
         this.background = background;
         this.texts = texts;
@@ -111,7 +77,7 @@ final class LocalCommands implements LocalRow.Actions {
     }
 
     private void start(LocalViewModel cluster, ClusterRequest request) {
-        cluster.start(request, () -> place.prepare(cluster));
+        cluster.start(request, () -> tabs.prepare(cluster));
         showIfStarting(cluster);
     }
 
@@ -122,23 +88,23 @@ final class LocalCommands implements LocalRow.Actions {
 
     @Override
     public void stop(LocalViewModel cluster) {
-        place.gate(cluster).confirm(Impact.NO_KEY, texts.get("menu.stopLocal"), cluster::stop);
+        tabs.gate(cluster).confirm(Impact.NO_KEY, texts.get("menu.stopLocal"), cluster::stop);
     }
 
     @Override
     public ObservableValue<Boolean> isProduction(LocalViewModel cluster) {
-        return place.isProduction(cluster);
+        return tabs.isProduction(cluster);
     }
 
     private void showIfStarting(LocalViewModel cluster) {
         if (cluster.isStarting()) {
-            place.showStart(title(cluster), cluster, () -> startView(cluster));
+            tabs.showStart(cluster, () -> startView(cluster));
         }
     }
 
     private void showOrPrepare(LocalViewModel cluster) {
         if (cluster.isStarting()) {
-            place.prepare(cluster);
+            tabs.prepare(cluster);
         } else {
             show(cluster);
         }
@@ -148,17 +114,17 @@ final class LocalCommands implements LocalRow.Actions {
     public void show(LocalViewModel cluster) {
         LocalState state = cluster.state();
         if (cluster.isStarting()) {
-            place.showStart(title(cluster), cluster, () -> startView(cluster));
+            tabs.showStart(cluster, () -> startView(cluster));
         } else if (state.obstacle().isPresent()) {
             host.warn(state.obstacle().get());
         } else {
-            place.show(title(cluster), cluster);
+            tabs.show(cluster);
         }
     }
 
     /** Opens the tab of a cluster that was running when the app started. */
     void restore(LocalViewModel cluster, BooleanSupplier isAwaited) {
-        cluster.state().obstacle().ifPresentOrElse(host::warn, () -> place.open(title(cluster), cluster, isAwaited));
+        cluster.state().obstacle().ifPresentOrElse(host::warn, () -> tabs.open(cluster, isAwaited));
     }
 
     @Override
@@ -263,7 +229,7 @@ final class LocalCommands implements LocalRow.Actions {
     }
 
     private SettingsDialogs settings(LocalViewModel cluster) {
-        return new SettingsDialogs(cluster, host, place.gate(cluster), background, texts);
+        return new SettingsDialogs(cluster, host, tabs.gate(cluster), background, texts);
     }
 
     @Override
@@ -278,9 +244,9 @@ final class LocalCommands implements LocalRow.Actions {
     }
 
     private ResetDialog resetDialog(LocalViewModel cluster, Optional<Path> snapshot) {
-        return new ResetDialog(host, cluster, place.gate(cluster), snapshot, background, texts, wasRunning -> {
-            place.keepMark(cluster);
-            place.forgetKeyspace(cluster);
+        return new ResetDialog(host, cluster, tabs.gate(cluster), snapshot, background, texts, wasRunning -> {
+            tabs.keepMark(cluster);
+            tabs.forgetKeyspace(cluster);
             if (wasRunning) {
                 start(cluster);
             }
@@ -289,7 +255,7 @@ final class LocalCommands implements LocalRow.Actions {
 
     @Override
     public void delete(LocalViewModel cluster) {
-        place.readDrafts(cluster, drafts -> delete(cluster, drafts));
+        tabs.readDrafts(cluster, drafts -> delete(cluster, drafts));
     }
 
     private void delete(LocalViewModel cluster, List<TreePath> drafts) {
@@ -304,17 +270,13 @@ final class LocalCommands implements LocalRow.Actions {
             form.paragraph(texts.get("deleteCluster.drafts", drafts.size(), named));
         }
         form.destructive()
-                .writing(place.gate(cluster), Impact.BULK)
+                .writing(tabs.gate(cluster), Impact.BULK)
                 .submit(done -> cluster.delete(problem -> {
                     if (problem.isEmpty()) {
-                        place.forget(cluster);
+                        tabs.forget(cluster);
                         host.toast(texts.get("deleteCluster.done", name));
                     }
                     done.accept(problem);
                 }));
-    }
-
-    private String title(LocalViewModel cluster) {
-        return texts.get("local.tab", cluster.name());
     }
 }

@@ -41,7 +41,7 @@ import javafx.scene.Node;
  * Manages the tabs of local clusters. A tab shows the progress or failure of a start, and its pages appear when the
  * cluster is ready. From then on, it follows its cluster. Confined to the FX thread.
  */
-final class LocalTabs implements LocalCommands.Place, AutoCloseable {
+final class LocalTabs implements AutoCloseable {
 
     /** How long the first keys have the CPU to themselves, before the requests that can wait are sent. */
     private static final Duration FIRST_PAINT = Duration.ofMillis(300);
@@ -117,16 +117,16 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         }
     }
 
-    @Override
-    public void showStart(String title, LocalViewModel cluster, Supplier<Node> startView) {
+    /** Selects a tab that shows the progress of the cluster's start, or opens one. */
+    void showStart(LocalViewModel cluster, Supplier<Node> startView) {
         if (!isSelected(cluster)) {
-            tabs.openLocal(title, cluster, startView);
+            tabs.openLocal(title(cluster), cluster, startView);
         }
         focusStart(cluster);
     }
 
-    @Override
-    public void prepare(LocalViewModel cluster) {
+    /** Builds the pages behind that progress, unless the user has closed the tab. */
+    void prepare(LocalViewModel cluster) {
         tabs.startTabOf(cluster)
                 .ifPresent(tab -> access(cluster).ifPresent(access -> {
                     Node progress = tab.getContent();
@@ -138,28 +138,29 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
                 }));
     }
 
-    @Override
-    public void show(String title, LocalViewModel cluster) {
+    /** Selects the cluster's tab, or opens one. */
+    void show(LocalViewModel cluster) {
         if (tabs.mainOf(cluster).isPresent()) {
-            select(title, cluster, ApiVersion.V3);
+            select(cluster, ApiVersion.V3);
         } else {
-            open(title, cluster, requests.start());
+            open(cluster, requests.start());
         }
     }
 
-    @Override
-    public void open(String title, LocalViewModel cluster, BooleanSupplier isAwaited) {
+    /** Opens the cluster's tab, and selects it if the user still waits for it by then. */
+    void open(LocalViewModel cluster, BooleanSupplier isAwaited) {
         Consumer<ApiVersion> found = api -> {
             if (isAwaited.getAsBoolean()) {
-                select(title, cluster, api);
+                select(cluster, api);
             } else {
-                access(cluster).ifPresent(now -> tabs.addLocal(title, cluster, () -> pages(cluster, now.with(api))));
+                access(cluster)
+                        .ifPresent(now -> tabs.addLocal(title(cluster), cluster, () -> pages(cluster, now.with(api))));
             }
         };
         access(cluster).ifPresent(access -> searchApi(access, found));
     }
 
-    private void select(String title, LocalViewModel cluster, ApiVersion api) {
+    private void select(LocalViewModel cluster, ApiVersion api) {
         Optional<ClusterPages> open = tabs.mainOf(cluster);
         if (open.isPresent()) {
             ClusterViewModel shown = open.get().shown().cluster();
@@ -170,7 +171,9 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
                 renew(cluster, open.get());
             }
         } else {
-            access(cluster).ifPresent(access -> tabs.openLocal(title, cluster, () -> pages(cluster, access.with(api))));
+            access(cluster)
+                    .ifPresent(
+                            access -> tabs.openLocal(title(cluster), cluster, () -> pages(cluster, access.with(api))));
         }
         tabs.focusPage();
     }
@@ -181,13 +184,13 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         return factory.create(access, cluster.members());
     }
 
-    @Override
-    public void readDrafts(LocalViewModel cluster, Consumer<List<TreePath>> done) {
+    /** Reports the key of each v2 and v3 draft of the cluster. */
+    void readDrafts(LocalViewModel cluster, Consumer<List<TreePath>> done) {
         context.drafts().readKeys(connection(cluster).storageIds(), done);
     }
 
-    @Override
-    public WriteGate gate(LocalViewModel cluster) {
+    /** The gate of the cluster's tab. Without a tab, it follows the cluster's stored mark. */
+    WriteGate gate(LocalViewModel cluster) {
         return pagesOf(cluster).stream()
                 .findFirst()
                 .map(pages -> pages.shown().gate())
@@ -195,15 +198,18 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
     }
 
     private WriteGate gateWithoutTab(LocalViewModel cluster) {
-        String title = context.texts().get("local.tab", cluster.name());
-        var production = new WriteGate.Production(() -> title, Optional.empty(), host::window, context.texts());
+        var production =
+                new WriteGate.Production(() -> title(cluster), Optional.empty(), host::window, context.texts());
         WriteGate gate = new WriteGate();
         gate.setProduction(Optional.of(production).filter(_ -> isMarked(cluster)));
         return gate;
     }
 
-    @Override
-    public ObservableValue<Boolean> isProduction(LocalViewModel cluster) {
+    private String title(LocalViewModel cluster) {
+        return context.texts().get("local.tab", cluster.name());
+    }
+
+    ObservableValue<Boolean> isProduction(LocalViewModel cluster) {
         return Bindings.createBooleanBinding(
                 () -> isMarked(cluster),
                 cluster.stateProperty(),
@@ -211,8 +217,8 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
                 settingsStore.connectionsProperty());
     }
 
-    @Override
-    public void keepMark(LocalViewModel cluster) {
+    /** Ties a mark that an earlier release has stored by address to the cluster, whose ID is about to change. */
+    void keepMark(LocalViewModel cluster) {
         if (isMarked(cluster)) {
             settingsStore.markProduction(sighting(cluster).localId().stream().toList());
         }
@@ -231,13 +237,13 @@ final class LocalTabs implements LocalCommands.Place, AutoCloseable {
         return settingsStore.productionProperty().getValue();
     }
 
-    @Override
-    public void forgetKeyspace(LocalViewModel cluster) {
+    /** Makes the cluster's next tab select its keyspace as that of a new cluster does. */
+    void forgetKeyspace(LocalViewModel cluster) {
         access(cluster).ifPresent(settingsStore::forgetKeyspace);
     }
 
-    @Override
-    public void forget(LocalViewModel cluster) {
+    /** Closes the tabs of a deleted cluster, and deletes its drafts and settings. */
+    void forget(LocalViewModel cluster) {
         pagesOf(cluster).forEach(tabs::close);
         settingsStore.remember(marks().withoutLocal(sighting(cluster)));
         var _ = context.changeLogs().delete(connection(cluster).changeLog());

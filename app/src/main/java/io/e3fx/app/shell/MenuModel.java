@@ -8,6 +8,7 @@ import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.Theme;
 import io.e3fx.app.shell.workspace.MenuItems;
 import io.e3fx.app.shell.workspace.Tools;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
 import java.util.ArrayList;
@@ -22,8 +23,6 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
-import javafx.scene.control.RadioMenuItem;
-import javafx.scene.control.ToggleGroup;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 
@@ -187,16 +186,12 @@ final class MenuModel {
     }
 
     private Menu themeMenu(Theme theme) {
-        Menu menu = menu("theme");
-        ToggleGroup group = new ToggleGroup();
-        for (Settings.Appearance appearance : Settings.Appearance.values()) {
-            RadioMenuItem item = new RadioMenuItem(texts.get("appearance." + appearance));
-            item.setToggleGroup(group);
-            item.disableProperty().bind(hasDialog);
-            item.setOnAction(_ -> theme.appearanceProperty().set(appearance));
-            theme.appearanceProperty().subscribe(now -> item.setSelected(now == appearance));
-            menu.getItems().add(item);
-        }
+        Menu menu = Nodes.choiceMenu(
+                texts.get("menu.theme"),
+                List.of(Settings.Appearance.values()),
+                theme.appearanceProperty(),
+                appearance -> texts.get("appearance." + appearance));
+        menu.getItems().forEach(item -> item.disableProperty().bind(hasDialog));
         return menu;
     }
 

@@ -156,13 +156,14 @@ final class TabHost extends WindowMessages implements PagesHost {
 
     @Override
     public void signInToOtherApi(ShownCluster page, Credentials login) {
-        pagesOf(page).ifPresent(pages -> pages.signIn(apiOf(page).other(), login));
+        tabs.pagesOf(page).ifPresent(pages -> pages.signIn(apiOf(page).other(), login));
     }
 
     @Override
     public void showOtherCluster(ShownCluster page, ConnectionSettings access) {
         tabs.tabOf(page).ifPresent(tab -> {
-            MemberActions actions = workspaceOf(page).orElseThrow().cluster().memberActions();
+            MemberActions actions =
+                    tabs.workspaceOf(page).orElseThrow().cluster().memberActions();
             shared.remoteTabs().switching(tab, access);
             tabs.renew(tab, access, () -> shared.factory().create(access, actions));
         });
@@ -170,17 +171,13 @@ final class TabHost extends WindowMessages implements PagesHost {
 
     @Override
     public Workspace showOtherApi(ShownCluster cluster) {
-        ClusterPages pages = pagesOf(cluster).orElseThrow();
+        ClusterPages pages = tabs.pagesOf(cluster).orElseThrow();
         pages.show(apiOf(cluster).other());
         settingsStore.rememberKeyspace(pages.access());
         if (tabs.selected().equals(Optional.of(pages))) {
             tabs.focusPage();
         }
         return pages.shown();
-    }
-
-    private Optional<ClusterPages> pagesOf(ShownCluster page) {
-        return tabs.tabOf(page).flatMap(ClusterTabs::pages);
     }
 
     private static ApiVersion apiOf(ShownCluster page) {
@@ -213,22 +210,15 @@ final class TabHost extends WindowMessages implements PagesHost {
 
     @Override
     public boolean isWritable(ShownCluster cluster) {
-        return workspaceOf(cluster).filter(Workspace::isWritable).isPresent();
+        return tabs.workspaceOf(cluster).filter(Workspace::isWritable).isPresent();
     }
 
     @Override
     public void follow(ShownCluster cluster, Link link) {
-        workspaceOf(cluster).ifPresent(page -> {
+        tabs.workspaceOf(cluster).ifPresent(page -> {
             tabs.show(cluster);
             page.follow(link);
         });
-    }
-
-    private Optional<Workspace> workspaceOf(ShownCluster cluster) {
-        return tabs.all().stream()
-                .flatMap(pages -> pages.all().stream())
-                .filter(page -> page.cluster().equals(cluster))
-                .findFirst();
     }
 
     @Override
@@ -264,8 +254,9 @@ final class TabHost extends WindowMessages implements PagesHost {
     }
 
     private String asDestination(ShownCluster cluster, String name) {
-        boolean isMarked =
-                workspaceOf(cluster).filter(Workspace::isMarkedAsProduction).isPresent();
+        boolean isMarked = tabs.workspaceOf(cluster)
+                .filter(Workspace::isMarkedAsProduction)
+                .isPresent();
         boolean saysSo = WriteGate.saysProduction(name, context.texts());
         return isMarked && !saysSo ? context.texts().get("destination.production", name) : name;
     }
@@ -291,7 +282,7 @@ final class TabHost extends WindowMessages implements PagesHost {
 
     @Override
     public void onDestination(Workspace page, CopyDestination destination, Consumer<Workspace> action) {
-        pagesOf(destination.tab()).ifPresent(pages -> {
+        tabs.pagesOf(destination.tab()).ifPresent(pages -> {
             if (pages.access().api() != destination.access().api()) {
                 showOtherApi(pages.shown().cluster());
                 pages.forgetAlarms();
@@ -307,7 +298,7 @@ final class TabHost extends WindowMessages implements PagesHost {
     }
 
     private void showAgain(Workspace page) {
-        pagesOf(page.cluster())
+        tabs.pagesOf(page.cluster())
                 .map(ClusterPages::shown)
                 .filter(shown -> !shown.equals(page))
                 .ifPresent(shown -> showOtherApi(shown.cluster()));

@@ -35,14 +35,7 @@ final class TabMark extends HBox {
         setAlignment(Pos.CENTER_LEFT);
         Label name = Nodes.truncating(new Label(title));
         name.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
-        getChildren()
-                .setAll(
-                        icon,
-                        name,
-                        tags,
-                        total,
-                        Nodes.shownWhen(badge, badge.textProperty().isNotEmpty()),
-                        Nodes.shownWhen(fault, fault.textProperty().isNotEmpty()));
+        getChildren().setAll(icon, name, tags, total, Nodes.hiddenWhenEmpty(badge), Nodes.hiddenWhenEmpty(fault));
         fault.setTooltip(faultNames);
     }
 

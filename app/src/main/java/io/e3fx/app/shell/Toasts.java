@@ -130,13 +130,12 @@ final class Toasts extends VBox {
     }
 
     private void addAction(Notification toast, String action, Runnable run) {
-        Button button = new Button(action);
-        button.setId("toast-action");
-        button.getStyleClass().add(Styles.SMALL);
-        button.setOnAction(_ -> {
+        Runnable closeAndRun = () -> {
             getChildren().remove(toast);
             run.run();
-        });
+        };
+        Button button = Nodes.button(action, closeAndRun, Styles.SMALL);
+        button.setId("toast-action");
         Subscription offering = ((Message) toast.getUserData())
                 .offersAction()
                 .subscribe(isOffered -> toast.getPrimaryActions().setAll(isOffered ? List.of(button) : List.of()));

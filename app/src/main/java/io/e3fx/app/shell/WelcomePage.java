@@ -44,16 +44,10 @@ import javafx.scene.layout.VBox;
 /** The welcome page: start a local cluster, connect to a cluster, or reopen a known one. */
 final class WelcomePage extends ScrollPane implements AutoCloseable {
 
-    /** The ways to connect to a cluster. */
-    interface Connecting extends ConnectionsView.Actions {
-        /** Opens the Connect dialog with the advanced fields, such as user and TLS. */
-        void showOptions(String addresses);
-    }
-
     private static final String DEFAULT_ADDRESS = "http://127.0.0.1:2379";
 
     private final PageContext context;
-    private final Connecting connecting;
+    private final ConnectionCommands connecting;
 
     private final LocalCommands local;
     private final Consumer<String> copy;
@@ -76,7 +70,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     WelcomePage(
             LocalClusters clusters,
             LocalCommands local,
-            Connecting connecting,
+            ConnectionCommands connecting,
             Runnable openSnapshot,
             Consumer<String> copy,
             PageContext context) {

@@ -4,6 +4,7 @@ import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.launcher.recovery.RecoveryText;
+import io.e3fx.snapshot.LaterWrites;
 import io.e3fx.snapshot.SnapshotException;
 import io.e3fx.snapshot.recovery.RecoveryException;
 import io.e3fx.snapshot.recovery.RecoveryReport;
@@ -35,6 +36,18 @@ public record BackupTexts(Texts texts) {
     public void show(Banner banner, RecoveryException refusal) {
         ShownErrors.logCause(refusal);
         banner.display(Banner.Tone.WARNING, texts.get("recovered.refused"), details(refusal));
+    }
+
+    /** Warns that a member's WAL has, or may have, writes that are missing from its database, or hides the banner. */
+    public void show(Banner banner, LaterWrites writes) {
+        String sentence = texts.get("snapshot.wal.sentence");
+        switch (writes) {
+            case LaterWrites.None _ -> banner.hide();
+            case LaterWrites.InWal(long count) ->
+                banner.display(Banner.Tone.WARNING, texts.get("snapshot.wal.later", count), sentence);
+            case LaterWrites.Unknown _ ->
+                banner.display(Banner.Tone.WARNING, texts.get("snapshot.wal.unknown"), sentence);
+        }
     }
 
     String verdict(RecoveryReport report) {

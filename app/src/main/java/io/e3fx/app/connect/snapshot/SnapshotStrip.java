@@ -70,7 +70,7 @@ public final class SnapshotStrip extends VBox {
         }
         Banner laterWrites = new Banner();
         laterWrites.setId("snapshot-later-writes");
-        LaterWritesBanner.show(laterWrites, snapshot.laterWrites(), texts);
+        new BackupTexts(texts).show(laterWrites, snapshot.laterWrites());
         banners.add(Banners.Source.SNAPSHOT, laterWrites);
         if (!snapshot.hasHash()) {
             Banner warning = new Banner();

@@ -62,9 +62,6 @@ public final class NewClusterDialog extends RequestDialog {
     private ClusterSpec restorable = ClusterSpec.ANY;
     private ClusterSpec withFreePorts = ClusterSpec.ANY;
     private final FieldError nameError;
-    private final FieldError portError;
-    private final FieldError memoryError;
-    private final FieldError flagsError;
     private final BackupField backup;
     private final SeedField seed;
     private final InputCheck checking;
@@ -123,10 +120,8 @@ public final class NewClusterDialog extends RequestDialog {
         backup = new BackupField(
                 owner, "new-cluster", texts.get("newCluster.from"), snapshot, revision, background, texts);
         VBox nameField = field(texts.get("newCluster.name"), name);
-        nameError = addError(nameField, name);
-        portError = addError(port, port.input());
-        memoryError = addError(memory, memory.input());
-        flagsError = addError(flags, flags.input());
+        nameError = new FieldError(name);
+        nameField.getChildren().add(nameError.node());
         widen();
         append(
                 pair(nameField, Nodes.column("field", field(texts.get("newCluster.members"), sizes), note)),
@@ -164,12 +159,6 @@ public final class NewClusterDialog extends RequestDialog {
         return shell.line(Programs.current().e3fx("env", cluster));
     }
 
-    private static FieldError addError(VBox field, TextField input) {
-        FieldError error = new FieldError(input);
-        field.getChildren().add(error.node());
-        return error;
-    }
-
     private static Node pair(VBox left, VBox right) {
         left.getStyleClass().add("dialog-half");
         right.getStyleClass().add("dialog-half");
@@ -194,7 +183,7 @@ public final class NewClusterDialog extends RequestDialog {
     private void start(String cluster) {
         OptionalInt firstPort = port.value(members.get());
         if (firstPort.isEmpty() && !port.input().getText().isBlank()) {
-            portError.show(port.error(members.get()));
+            port.error().show(port.problem(members.get()));
             return;
         }
         ClusterSpec spec;
@@ -207,12 +196,12 @@ public final class NewClusterDialog extends RequestDialog {
                     .withSecurity(new Security(tls.isSelected(), auth.isSelected()))
                     .withMemory(memory.value());
         } catch (IllegalArgumentException _) {
-            memoryError.show(texts.get("clusterMemory.invalid"));
+            memory.error().show(texts.get("clusterMemory.invalid"));
             return;
         }
         List<String> typed = flags.value();
         if (!typed.equals(validFlags)) {
-            check(() -> ExtraFlags.check(typed), flagsError, () -> validFlags = typed);
+            check(() -> ExtraFlags.check(typed), flags.error(), () -> validFlags = typed);
         } else if (backup.needsReading()) {
             backup.read(this::send);
         } else if (seed.needsReading()) {
@@ -222,7 +211,7 @@ public final class NewClusterDialog extends RequestDialog {
         } else if (firstPort.isPresent() && !spec.equals(withFreePorts)) {
             Path folder = folders.apply(cluster);
             ClusterSpec wanted = share.applyTo(spec);
-            check(() -> ClusterMove.checkNew(folder, wanted), portError, () -> withFreePorts = spec);
+            check(() -> ClusterMove.checkNew(folder, wanted), port.error(), () -> withFreePorts = spec);
         } else {
             ClusterSpec flagged = typed.isEmpty() ? spec : spec.withMemberFlags(Optional.of(typed));
             ClusterRequest request = seed.addTo(new Request(share.applyTo(flagged), backup.take()));

@@ -51,7 +51,7 @@ public record SettingsDialogs(
                 .add(port)
                 .paragraph(moveHint())
                 .add(share)
-                .require(port.input(), () -> port.value(members).isPresent(), port.error(members))
+                .require(port.input(), () -> port.value(members).isPresent(), port.problem(members))
                 .focusing(memory.input());
         InputCheck checking = new InputCheck(form, background, texts);
         offeringRestart(form, "clusterSettings").submit(done -> {
@@ -114,8 +114,27 @@ public record SettingsDialogs(
         return () -> known.configure(input.memory(), input.flags(), input.firstPort(), input.access());
     }
 
-    public String moveHint() {
+    private String moveHint() {
         return texts.get("moveCluster.shells", ClusterName.commandLine("env", cluster.name()));
+    }
+
+    /** Asks for another first port, moves the cluster there, and then runs {@code moved}. */
+    public void move(Runnable moved) {
+        background.run(() -> ClusterMove.freeFirstPort(cluster.folder()), free -> {
+            int members = cluster.state().members().size();
+            PortField port = new PortField(free, texts);
+            new Form(host.window(), Icon.CLUSTER, texts, "moveCluster", cluster.name())
+                    .add(port)
+                    .paragraph(moveHint())
+                    .focusing(port.input())
+                    .require(port.input(), () -> port.value(members).isPresent(), port.problem(members))
+                    .submit(done -> cluster.move(port.value(members).orElseThrow(), problem -> {
+                        done.accept(problem);
+                        if (problem.isEmpty()) {
+                            moved.run();
+                        }
+                    }));
+        });
     }
 
     /** Shows the network address, or offers to share a cluster that has none. */

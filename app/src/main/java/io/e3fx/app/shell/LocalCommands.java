@@ -9,7 +9,6 @@ import io.e3fx.app.local.LocalRow;
 import io.e3fx.app.local.LocalState;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.NewClusterDialog;
-import io.e3fx.app.local.PortField;
 import io.e3fx.app.local.ResetDialog;
 import io.e3fx.app.local.SettingsDialogs;
 import io.e3fx.app.local.StartView;
@@ -22,7 +21,6 @@ import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
-import io.e3fx.launcher.cluster.ClusterMove;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LastSnapshot;
 import io.e3fx.launcher.recovery.Backup;
@@ -186,21 +184,7 @@ final class LocalCommands implements LocalRow.Actions {
 
     @Override
     public void move(LocalViewModel cluster) {
-        background.run(() -> ClusterMove.freeFirstPort(cluster.folder()), free -> {
-            int members = cluster.state().members().size();
-            PortField port = new PortField(free, texts);
-            new Form(host.window(), Icon.CLUSTER, texts, "moveCluster", cluster.name())
-                    .add(port)
-                    .paragraph(settings(cluster).moveHint())
-                    .focusing(port.input())
-                    .require(port.input(), () -> port.value(members).isPresent(), port.error(members))
-                    .submit(done -> cluster.move(port.value(members).orElseThrow(), problem -> {
-                        done.accept(problem);
-                        if (problem.isEmpty()) {
-                            start(cluster);
-                        }
-                    }));
-        });
+        settings(cluster).move(() -> start(cluster));
     }
 
     @Override

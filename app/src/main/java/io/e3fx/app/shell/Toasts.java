@@ -163,13 +163,7 @@ final class Toasts extends VBox {
     private Notification show(Message message, Icon icon, String tone, Duration duration) {
         Notification toast = add(message, icon, tone);
         Ticker end = new Ticker(scheduler, duration, () -> getChildren().remove(toast));
-        Runnable update = () -> {
-            if (toast.isHover() || toast.getParent() == null) {
-                end.stop();
-            } else {
-                end.play();
-            }
-        };
+        Runnable update = () -> end.setPlaying(!toast.isHover() && toast.getParent() != null);
         toast.hoverProperty().subscribe((_, _) -> update.run());
         toast.parentProperty().subscribe(_ -> update.run());
         return toast;

@@ -79,8 +79,7 @@ final class OverviewView extends BorderPane {
         setCenter(scroll);
         maintenance.map(MaintenanceView::footer).ifPresent(this::setBottom);
         Runnable showVerdict = () -> verdict.show(health.verdictProperty().get(), downtime.getValue());
-        health.verdictProperty().subscribe(_ -> showVerdict.run());
-        downtime.subscribe(_ -> showVerdict.run());
+        page.scope().onChange(showVerdict, health.verdictProperty(), downtime);
         health.findingsProperty().subscribe(findings::show);
     }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.keys.undo.Task;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.Key;
 import io.e3fx.client.tree.TreePath;
@@ -181,7 +182,7 @@ class BulkBenchmark {
                     InstantSource.system());
             finish(
                     () -> FxExtension.onFx(() ->
-                            driver.workspace().cluster().tasks().start(label, 0, job, () -> WrittenKeys.NONE, _ -> {})),
+                            driver.workspace().cluster().tasks().start(label, 0, job, report -> ChangeResult.of(report, WrittenKeys.NONE), _ -> {})),
                     driver);
         }
     }

@@ -87,7 +87,7 @@ class MyChangesTest extends KitWindow {
         cluster.traffic().beforeNext(SentRequest::isWrite, () -> put("/jobs/theirs", "new"));
         driver.click("#dialog-action");
 
-        assertNoRestore("the history does not show which the others are");
+        assertNoRestore("does not show which the others are");
     }
 
     @Test
@@ -167,6 +167,10 @@ class MyChangesTest extends KitWindow {
         driver.click("#changes-continue");
 
         driver.expect("all keys", () -> cluster.entries().size() == 2000);
+        assertThat(copied().lines().toList().getLast()).contains("/jobs/0, ", "  2,000 keys  Applied");
+        driver.click("#changes-table");
+        driver.press(KeyCode.END);
+        assertThat(driver.isUsable("#changes-undo")).as("for the line of the first pass").isFalse();
     }
 
     @Test

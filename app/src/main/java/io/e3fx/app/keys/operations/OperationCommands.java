@@ -16,6 +16,7 @@ import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.SelectedKeys;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Texts;
@@ -244,7 +245,7 @@ public final class OperationCommands implements TreeDrops {
                 label,
                 keys.entryNumber(),
                 monitor -> work.apply(keys.withRetries(monitor::isCancelled)).run(monitor),
-                keys::written,
+                report -> ChangeResult.of(report, keys.written()),
                 report -> {
                     if (label.activity() == Activity.MOVE) {
                         changes.setMoving(false);

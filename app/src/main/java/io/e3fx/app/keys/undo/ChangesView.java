@@ -56,6 +56,7 @@ final class ChangesView extends BorderPane {
     private static final double TIME_WIDTH = 90;
     private static final double DATE_AND_TIME_WIDTH = 170;
     private static final double MAX_ACTION_WIDTH = 180;
+    private static final double PERCENT_WIDTH = 40;
     private static final double STATE_WIDTH = 150;
 
     /** Fits "20,000 of 50,000" beside Continue. */
@@ -226,9 +227,12 @@ final class ChangesView extends BorderPane {
                 .bind(state.map(now -> now.totalCount() == 0
                         ? ProgressBar.INDETERMINATE_PROGRESS
                         : (double) now.doneCount() / now.totalCount()));
+        Label percent = Nodes.label("");
+        percent.textProperty().bind(bar.progressProperty().map(part -> part.doubleValue() < 0 ? "" : (int) (100 * part.doubleValue()) + "%"));
+        percent.setMinWidth(PERCENT_WIDTH);
         Button stop = rowButton("stop", () -> tasks.cancel(row.task()));
         stop.disableProperty().bind(state.map(Task.State.Running::isCancelling));
-        return Nodes.row("task-line", bar, Nodes.unshrinkable(stop));
+        return Nodes.row("task-line", bar, percent, Nodes.unshrinkable(stop));
     }
 
     /** Shows the rows, and selects the newest change unless the user has selected another. */
@@ -247,8 +251,10 @@ final class ChangesView extends BorderPane {
         if ((isFollowing || table.selected().isEmpty()) && !hasSeveralSelected) {
             newestChange()
                     .filter(newest -> !table.selected().equals(Optional.of(newest)))
-                    .ifPresent(newest -> table.getSelectionModel()
-                            .clearAndSelect(table.getItems().indexOf(newest)));
+                    .ifPresent(newest -> {
+ table.getSelectionModel().clearAndSelect(table.getItems().indexOf(newest));
+ table.scrollTo(0);
+});
         }
         boolean hasDates = !table.getItems().isEmpty()
                 && !isToday(table.getItems().getLast().row());

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.undo;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.KeyspaceSession;
+import io.e3fx.app.session.Revocation.State;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeLogId;
 import io.e3fx.app.session.changes.ChangeLogs;
@@ -97,17 +98,13 @@ final class ChangesViewModel {
                 .map(line -> new ChangeRow(line, 0, 0))
                 .collect(Collectors.toCollection(ArrayList::new));
         for (LoggedEntry entry : journal.getValue().logged()) {
-            if (own.stream().noneMatch(row -> row.entry() == entry.number() && hasStarted(row.line(), entry))) {
+            if (own.stream().noneMatch(row -> row.entry() == entry.number())) {
                 addRecovered(entry, rows);
             }
         }
         rows.addAll(own);
         rows.sort(Comparator.comparing(row -> row.line().at()));
         return rows.reversed();
-    }
-
-    private static boolean hasStarted(LoggedChange line, JournalEntry entry) {
-        return !line.at().isAfter(entry.at());
     }
 
     /** A task of an earlier tab has a line, unless the app has crashed. */
@@ -117,7 +114,7 @@ final class ChangesViewModel {
         for (int i = rows.size() - 1; i >= 0; i--) {
             LoggedChange line = rows.get(i).line();
             boolean isSameTask = line.kind() == made.kind() && line.subject().equals(made.subject());
-            if (isSameTask && hasStarted(line, entry) && line.outcome() != ChangeResult.Outcome.APPLIED) {
+            if (isSameTask && line.revision() == entry.revision()) {
                 rows.set(i, new ChangeRow(line, 0, entry.number()));
                 return;
             }
@@ -196,6 +193,8 @@ final class ChangesViewModel {
                     lastTask = task.number();
                     LoggedChange line =
                             line(page.context().clock().instant(), task.label(), ChangeResult.Outcome.UNKNOWN);
+                    // The row of a continued task stands for all of it, and the earlier one is only a line of the log.
+                    own.removeIf(row -> task.entry() != 0 && row.entry() == task.entry());
                     add(new ChangeRow(line, task.number(), task.entry()));
                 });
     }

@@ -10,12 +10,12 @@ import io.e3fx.keyspace.task.QuotaGuard;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
-import io.e3fx.keyspace.task.WrittenKeys;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
@@ -60,7 +60,7 @@ public final class TasksViewModel implements AutoCloseable {
      * Starts a task.
      *
      * @param entry the number of the journal entry that the job fills; 0 for an undo or redo
-     * @param written supplies what the job has written
+     * @param result says what the job has written; called on its thread
      * @param whenDone receives the report on the FX thread
      * @return false if the task was not started because too many are running
      */
@@ -68,7 +68,7 @@ public final class TasksViewModel implements AutoCloseable {
             TaskLabel label,
             long entry,
             Job job,
-            Supplier<WrittenKeys> written,
+            Function<TaskReport, ChangeResult> result,
             Consumer<? super TaskReport> whenDone) {
         if (watchers.size() >= MAX_RUNNING) {
             return false;
@@ -89,7 +89,7 @@ public final class TasksViewModel implements AutoCloseable {
                 new ChangeIntent<TaskReport>(
                         ChangeKind.of(label.activity()),
                         label.subject(),
-                        report -> logged(label, ChangeResult.ofTask(number, report, written.get()))),
+                        report -> logged(label, result.apply(report).ofTask(number))),
                 () -> job.run(watcher),
                 finish,
                 _ -> finish.accept(TaskReport.UNKNOWN));

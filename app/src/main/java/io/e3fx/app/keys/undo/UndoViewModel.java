@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.undo;
 
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.connection.Origin;
 import io.e3fx.app.session.connection.Ownership;
 import io.e3fx.app.ui.Background;
@@ -187,7 +188,7 @@ public final class UndoViewModel implements AutoCloseable {
         TaskLabel.Activity activity = direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
         startIfItFits(
                 new TaskLabel(activity, entry.label().subject()),
-                0,
+                Optional.empty(),
                 entry.growth(direction),
                 access -> new UndoRun(access, entry, direction),
                 report -> prompts.showResult(direction, entry, report),
@@ -199,7 +200,7 @@ public final class UndoViewModel implements AutoCloseable {
         if (!isRunning && entry.log().summary().canContinue()) {
             startIfItFits(
                     entry.passLabel(),
-                    entry.summary().pass() == Pass.APPLY ? entry.number() : 0,
+                    Optional.of(entry).filter(_ -> entry.summary().pass() == Pass.APPLY),
                     entry.summary().growth(entry.summary().pass()),
                     access -> access.continuation(entry),
                     whenDone,
@@ -209,20 +210,20 @@ public final class UndoViewModel implements AutoCloseable {
 
     private void startIfItFits(
             TaskLabel label,
-            long filledEntry,
+            Optional<LoggedEntry> continued,
             Growth growth,
             Function<JournaledKeys, Job> work,
             Consumer<TaskReport> whenDone,
             Prompts prompts) {
         prompts.checkSpace(
                 growth,
-                () -> start(label, filledEntry, work, whenDone, prompts),
-                () -> start(label, filledEntry, work.andThen(Job::ignoringQuota), whenDone, prompts));
+                () -> start(label, continued, work, whenDone, prompts),
+                () -> start(label, continued, work.andThen(Job::ignoringQuota), whenDone, prompts));
     }
 
     private void start(
             TaskLabel label,
-            long filledEntry,
+            Optional<LoggedEntry> continued,
             Function<JournaledKeys, Job> work,
             Consumer<TaskReport> whenDone,
             Prompts prompts) {
@@ -230,9 +231,9 @@ public final class UndoViewModel implements AutoCloseable {
         JournaledKeys tracked = keys.withOwnWrittenKeys();
         boolean isStarted = tasks.start(
                 label,
-                filledEntry,
+                continued.map(LoggedEntry::number).orElse(0L),
                 monitor -> work.apply(tracked.withRetries(monitor::isCancelled)).run(monitor),
-                tracked::written,
+                report -> ChangeResult.of(totals(report, continued), tracked.written()),
                 report -> {
                     isRunning = false;
                     whenDone.accept(report);
@@ -241,6 +242,11 @@ public final class UndoViewModel implements AutoCloseable {
             isRunning = false;
             prompts.showBusy();
         }
+    }
+
+    /** The line of a continued task counts its earlier passes too. */
+    private static TaskReport totals(TaskReport report, Optional<LoggedEntry> continued) {
+        return continued.filter(_ -> !report.isUncertain()).map(entry -> entry.log().summary().report()).orElse(report);
     }
 
     /** Leaves an interrupted run as it is. It can be continued or undone until the tab is closed. */

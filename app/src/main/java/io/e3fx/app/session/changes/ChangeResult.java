@@ -57,7 +57,7 @@ public record ChangeResult(Outcome outcome, int keyCount, WrittenKeys keys, Opti
         };
     }
 
-    public static ChangeResult ofTask(long task, TaskReport report, WrittenKeys keys) {
+    public static ChangeResult of(TaskReport report, WrittenKeys keys) {
         int keyCount = report.applied().counts().entrySet().stream()
                 // A replaced key is counted as moved too, and the others are not keys.
                 .filter(count -> !Set.of(
@@ -65,7 +65,7 @@ public record ChangeResult(Outcome outcome, int keyCount, WrittenKeys keys, Opti
                         .contains(count.getKey()))
                 .mapToInt(Map.Entry::getValue)
                 .sum();
-        return new ChangeResult(outcome(report), keyCount, keys, Optional.empty(), task);
+        return new ChangeResult(outcome(report), keyCount, keys, Optional.empty(), 0);
     }
 
     public static Outcome outcome(TaskReport report) {
@@ -81,6 +81,10 @@ public record ChangeResult(Outcome outcome, int keyCount, WrittenKeys keys, Opti
     /** Returns this result with the names of what was changed. They never include a value or a password. */
     public ChangeResult naming(String names) {
         return new ChangeResult(outcome, keyCount, keys, Optional.of(names), task);
+    }
+
+    public ChangeResult ofTask(long number) {
+        return new ChangeResult(outcome, keyCount, keys, subject, number);
     }
 
     public static ChangeResult applied(String names) {

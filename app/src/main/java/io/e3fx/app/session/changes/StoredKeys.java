@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /**
  * The written keys at the start of a line's subject. Format 1 has no field for them, and earlier releases show this text
- * as it is: {@code 2 in "/bakery/": "rye" "spelt" since 140 of cdf818194e3a8c32; }.
+ * as it is: {@code cdf818194e3a8c32 from 140, 2 in "/bakery/": "rye" "spelt"; }.
  */
 final class StoredKeys {
 
@@ -20,7 +20,7 @@ final class StoredKeys {
 
     private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"");
     private static final Pattern START =
-            Pattern.compile("(\\d{1,9}) in (%1$s):((?: %1$s)*+) since (\\d{1,18}) of (\\w*); ".formatted(QUOTED));
+            Pattern.compile("(\\w*) from (\\d{1,18}), (\\d{1,9}) in (%1$s):((?: %1$s)*+); ".formatted(QUOTED));
 
     /** A subject, split into its keys, their cluster and the remaining text. */
     record Parsed(WrittenKeys keys, String clusterId, String rest) {}
@@ -60,8 +60,7 @@ final class StoredKeys {
         }
         String names =
                 keys.named().stream().map(key -> name(key, keys.prefix())).collect(Collectors.joining());
-        return keys.count() + " in " + keys.prefix().quoted() + ":" + names + " since " + keys.firstRevision() + " of "
-                + clusterId + "; ";
+        return clusterId + " from " + keys.firstRevision() + ", " + keys.count() + " in " + keys.prefix().quoted() + ":" + names + "; ";
     }
 
     static Parsed parse(String subject, long lastRevision) {
@@ -69,13 +68,13 @@ final class StoredKeys {
         if (!start.lookingAt()) {
             return new Parsed(WrittenKeys.NONE, "", subject);
         }
-        Bytes directory = Bytes.parse(start.group(2));
-        List<Key> named = QUOTED.matcher(start.group(3))
+        Bytes directory = Bytes.parse(start.group(4));
+        List<Key> named = QUOTED.matcher(start.group(5))
                 .results()
                 .map(name -> new Key(directory.concat(Bytes.parse(name.group()))))
                 .toList();
-        int count = Integer.parseInt(start.group(1));
-        var keys = new WrittenKeys(named, count, directory, Long.parseLong(start.group(4)), lastRevision);
-        return new Parsed(keys, start.group(5), subject.substring(start.end()));
+        int count = Integer.parseInt(start.group(3));
+        var keys = new WrittenKeys(named, count, directory, Long.parseLong(start.group(2)), lastRevision);
+        return new Parsed(keys, start.group(1), subject.substring(start.end()));
     }
 }

@@ -62,7 +62,7 @@ class ChangeLogsTest {
         assertThat(Files.readAllLines(file))
                 .containsExactly(
                         "e3fx changes 1",
-                        "2027-01-04T09:00:00Z\t\tV3\tCOPY\t2 in \"/键/\": \"a\" \"\\xff\\t\\\"; \" since 5 of c1; from staging\t2\t7\tAPPLIED");
+                        "2027-01-04T09:00:00Z\t\tV3\tCOPY\tc1 from 5, 2 in \"/键/\": \"a\" \"\\xff\\t\\\"; \"; from staging\t2\t7\tAPPLIED");
         assertThat(read(SHOP).changes()).containsExactly(line);
         assertThat(line.keys().named()).containsExactly(Key.of("/键/a"), binary);
     }

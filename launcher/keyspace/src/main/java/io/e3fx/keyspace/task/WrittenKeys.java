@@ -2,10 +2,10 @@ package io.e3fx.keyspace.task;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * The keys that one change has written or deleted, as the cluster has confirmed. It holds no values. Immutable.
@@ -30,19 +30,21 @@ public record WrittenKeys(List<Key> named, int count, Bytes prefix, long firstRe
 
     /** Adds more keys than are at hand. Those at hand must include the first and the last in key order. */
     public WrittenKeys plus(long revision, List<Key> some, int addedCount) {
-        Set<Key> names = new TreeSet<>(named);
+        List<Key> names = named;
         int total = count + addedCount;
         Bytes common = count == 0 && !some.isEmpty() ? some.getFirst().bytes() : prefix;
         for (Key key : some) {
             common = commonPrefix(common, key.bytes());
-            if (names.contains(key)) {
+            int found = Collections.binarySearch(names, key);
+            if (found >= 0) {
                 total--;
             } else if (names.size() < MAX_NAMED) {
-                names.add(key);
+                names = new ArrayList<>(names);
+                names.add(-found - 1, key);
             }
         }
         long first = firstRevision == 0 ? revision : Math.min(firstRevision, revision);
-        return new WrittenKeys(List.copyOf(names), total, common, first, Math.max(lastRevision, revision));
+        return new WrittenKeys(names, total, common, first, Math.max(lastRevision, revision));
     }
 
     private static Bytes commonPrefix(Bytes one, Bytes other) {

@@ -181,8 +181,10 @@ class BulkBenchmark {
                     LIMITS,
                     InstantSource.system());
             finish(
-                    () -> FxExtension.onFx(() ->
-                            driver.workspace().cluster().tasks().start(label, 0, job, report -> ChangeResult.of(report, WrittenKeys.NONE), _ -> {})),
+                    () -> FxExtension.onFx(() -> driver.workspace()
+                            .cluster()
+                            .tasks()
+                            .start(label, 0, job, report -> ChangeResult.of(report, WrittenKeys.NONE), _ -> {})),
                     driver);
         }
     }

@@ -170,7 +170,9 @@ class MyChangesTest extends KitWindow {
         assertThat(copied().lines().toList().getLast()).contains("/jobs/0, ", "  2,000 keys  Applied");
         driver.click("#changes-table");
         driver.press(KeyCode.END);
-        assertThat(driver.isUsable("#changes-undo")).as("for the line of the first pass").isFalse();
+        assertThat(driver.isUsable("#changes-undo"))
+                .as("for the line of the first pass")
+                .isFalse();
     }
 
     @Test

@@ -87,10 +87,7 @@ public final class OperationCommands implements TreeDrops {
                 TemporaryPath.root(),
                 failure -> host.warn(page.text("files.dragFailed", String.valueOf(failure.getMessage()))));
         page.scope().add(draggedFiles::close);
-        texts = new ChangeTexts(
-                context.texts(),
-                context.failureMessages(),
-                page.session().access().separator());
+        texts = new ChangeTexts(context, page.session());
     }
 
     public void register(CommandTable table) {

@@ -1,5 +1,7 @@
 package io.e3fx.app.keys.undo;
 
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Texts;
@@ -27,10 +29,10 @@ public final class ChangeTexts {
     private final FailureMessages failureMessages;
     private final char separator;
 
-    public ChangeTexts(Texts texts, FailureMessages failureMessages, char separator) {
-        this.texts = texts;
-        this.failureMessages = failureMessages;
-        this.separator = separator;
+    public ChangeTexts(PageContext context, KeyspaceSession session) {
+        texts = context.texts();
+        failureMessages = context.failureMessages();
+        separator = session.access().separator();
     }
 
     /** Describes one key of a journal entry. May be slow. */

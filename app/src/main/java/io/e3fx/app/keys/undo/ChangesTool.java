@@ -8,7 +8,6 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.page.WritePermissions.Target;
@@ -67,11 +66,7 @@ public final class ChangesTool implements Tool {
         this.tasks = tasks;
         journal = changes.journalProperty();
         undo = new UndoCommands(page, changes);
-        PageContext context = page.context();
-        texts = new ChangeTexts(
-                context.texts(),
-                context.failureMessages(),
-                page.session().access().separator());
+        texts = new ChangeTexts(page.context(), page.session());
         interruptedRuns = new InterruptedRuns(page, changes, tasks, texts);
     }
 

@@ -228,7 +228,9 @@ final class ChangesView extends BorderPane {
                         ? ProgressBar.INDETERMINATE_PROGRESS
                         : (double) now.doneCount() / now.totalCount()));
         Label percent = Nodes.label("");
-        percent.textProperty().bind(bar.progressProperty().map(part -> part.doubleValue() < 0 ? "" : (int) (100 * part.doubleValue()) + "%"));
+        percent.textProperty()
+                .bind(bar.progressProperty()
+                        .map(part -> part.doubleValue() < 0 ? "" : (int) (100 * part.doubleValue()) + "%"));
         percent.setMinWidth(PERCENT_WIDTH);
         Button stop = rowButton("stop", () -> tasks.cancel(row.task()));
         stop.disableProperty().bind(state.map(Task.State.Running::isCancelling));
@@ -252,9 +254,10 @@ final class ChangesView extends BorderPane {
             newestChange()
                     .filter(newest -> !table.selected().equals(Optional.of(newest)))
                     .ifPresent(newest -> {
- table.getSelectionModel().clearAndSelect(table.getItems().indexOf(newest));
- table.scrollTo(0);
-});
+                        table.getSelectionModel()
+                                .clearAndSelect(table.getItems().indexOf(newest));
+                        table.scrollTo(0);
+                    });
         }
         boolean hasDates = !table.getItems().isEmpty()
                 && !isToday(table.getItems().getLast().row());

@@ -3,7 +3,6 @@ package io.e3fx.app.keys.undo;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.KeyspaceSession;
-import io.e3fx.app.session.Revocation.State;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeLogId;
 import io.e3fx.app.session.changes.ChangeLogs;

@@ -68,7 +68,9 @@ record LineTexts(Texts texts, char separator, boolean isLocal) {
         }
         // The names include both ends of a move, and v2 directories.
         int count = line.keyCount() > 0 ? line.keyCount() : keys.count();
-        return withSubject(line, text("keysIn", count, directory(keys), relative + (keys.namesAll() ? "" : ", …")));
+        String counted = text("keysIn", count, directory(keys), relative + (keys.namesAll() ? "" : ", …"));
+        // The IDs of many leases would fill the cell.
+        return line.kind() == ChangeKind.REVOKE_LEASE ? fields(counted, line.subject()) : withSubject(line, counted);
     }
 
     /** Has whole names, for which the reader can search. */

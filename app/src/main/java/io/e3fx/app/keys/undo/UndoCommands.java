@@ -33,10 +33,7 @@ public final class UndoCommands implements UndoViewModel.Prompts {
         this.page = page;
         this.changes = changes;
         page.scope().add(() -> isClosed = true);
-        texts = new ChangeTexts(
-                page.context().texts(),
-                page.context().failureMessages(),
-                page.session().access().separator());
+        texts = new ChangeTexts(page.context(), page.session());
     }
 
     /** Undoes or redoes the journal entry with the given number. */

@@ -246,7 +246,10 @@ public final class UndoViewModel implements AutoCloseable {
 
     /** The line of a continued task counts its earlier passes too. */
     private static TaskReport totals(TaskReport report, Optional<LoggedEntry> continued) {
-        return continued.filter(_ -> !report.isUncertain()).map(entry -> entry.log().summary().report()).orElse(report);
+        return continued
+                .filter(_ -> !report.isUncertain())
+                .map(entry -> entry.log().summary().report())
+                .orElse(report);
     }
 
     /** Leaves an interrupted run as it is. It can be continued or undone until the tab is closed. */

@@ -60,7 +60,8 @@ final class StoredKeys {
         }
         String names =
                 keys.named().stream().map(key -> name(key, keys.prefix())).collect(Collectors.joining());
-        return clusterId + " from " + keys.firstRevision() + ", " + keys.count() + " in " + keys.prefix().quoted() + ":" + names + "; ";
+        return clusterId + " from " + keys.firstRevision() + ", " + keys.count() + " in "
+                + keys.prefix().quoted() + ":" + names + "; ";
     }
 
     static Parsed parse(String subject, long lastRevision) {

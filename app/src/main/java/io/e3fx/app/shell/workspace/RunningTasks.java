@@ -57,10 +57,7 @@ public record RunningTasks(Window owner, Function<ShownCluster, String> title, P
     }
 
     private Stream<String> describe(ClusterViewModel cluster) {
-        ChangeTexts changes = new ChangeTexts(
-                context.texts(),
-                context.failureMessages(),
-                cluster.session().access().separator());
+        ChangeTexts changes = new ChangeTexts(context, cluster.session());
         return cluster.tasks().tasks().stream()
                 .filter(Task::isRunning)
                 .map(task -> context.texts().get("tasks.inCluster", title.apply(cluster), changes.task(task.label())));

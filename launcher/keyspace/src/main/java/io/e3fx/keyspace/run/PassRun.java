@@ -69,7 +69,9 @@ public final class PassRun {
     private void recordEarlierKeys() {
         for (int step = 0; step < log.stepCount(); step++) {
             if (log.state(step) == StepState.DONE) {
-                List<Key> keys = log.step(step).edits().stream().map(edit -> edit.write().key()).toList();
+                List<Key> keys = log.step(step).edits().stream()
+                        .map(edit -> edit.write().key())
+                        .toList();
                 context.appliedKeys().record(log.revision(step), keys, keys.size());
             }
         }

@@ -52,59 +52,45 @@ public sealed interface Finding {
         };
     }
 
-    /** The entered addresses and the members' addresses lead to these different clusters. */
-    record DifferentClusters(List<AddressSurvey.Cluster> clusters) implements Finding {
+    /** A finding that is always {@link Severity#CRITICAL}. */
+    sealed interface Critical extends Finding {
         @Override
-        public Severity severity() {
+        default Severity severity() {
             return Severity.CRITICAL;
         }
     }
 
-    /** These members all lead in the same term, which is impossible within one cluster. */
-    record SeveralLeaders(List<String> members) implements Finding {
+    /** A finding that is always {@link Severity#INFO}. */
+    sealed interface Informational extends Finding {
         @Override
-        public Severity severity() {
-            return Severity.CRITICAL;
+        default Severity severity() {
+            return Severity.INFO;
         }
     }
+
+    /** The entered addresses and the members' addresses lead to these different clusters. */
+    record DifferentClusters(List<AddressSurvey.Cluster> clusters) implements Critical {}
+
+    /** These members all lead in the same term, which is impossible within one cluster. */
+    record SeveralLeaders(List<String> members) implements Critical {}
 
     /** Linearizable reads keep failing at these members. That is critical if they succeed at no other member. */
     record ReadsFail(List<String> members, String problem, Severity severity) implements Finding {}
 
     /** Proposals keep failing. */
-    record CommitsFail(String problem) implements Finding {
-        @Override
-        public Severity severity() {
-            return Severity.CRITICAL;
-        }
-    }
+    record CommitsFail(String problem) implements Critical {}
 
     /** Members that have applied the same entries are at these different revisions. */
-    record Diverged(Map<String, Long> revisions) implements Finding {
-        @Override
-        public Severity severity() {
-            return Severity.CRITICAL;
-        }
-    }
+    record Diverged(Map<String, Long> revisions) implements Critical {}
 
     /** Members report these errors, which this release does not know. */
     record UnknownErrors(List<String> errors) implements Finding {}
 
     /** None of the responding members reports a leader. */
-    record NoQuorum(int responding, int voters) implements Finding {
-        @Override
-        public Severity severity() {
-            return Severity.CRITICAL;
-        }
-    }
+    record NoQuorum(int responding, int voters) implements Critical {}
 
     /** An alarm is active for these members; the list is empty if the alarm names none. */
-    record AlarmActive(Alarm.Kind kind, List<String> members) implements Finding {
-        @Override
-        public Severity severity() {
-            return Severity.CRITICAL;
-        }
-    }
+    record AlarmActive(Alarm.Kind kind, List<String> members) implements Critical {}
 
     /** The fullest database is close to its quota. */
     record NearQuota(String member, long bytes, long bytesInUse, long quotaBytes, Severity severity)
@@ -117,20 +103,10 @@ public sealed interface Finding {
     record UnequalQuotas(Map<Long, List<String>> membersByQuotaBytes) implements Finding {}
 
     /** The history is large, and was never compacted. */
-    record Uncompacted(long revision, long bytesInUse) implements Finding {
-        @Override
-        public Severity severity() {
-            return Severity.INFO;
-        }
-    }
+    record Uncompacted(long revision, long bytesInUse) implements Informational {}
 
     /** The cluster has two voters, and so needs both. */
-    record TwoVoters() implements Finding {
-        @Override
-        public Severity severity() {
-            return Severity.INFO;
-        }
-    }
+    record TwoVoters() implements Informational {}
 
     /** The member is connected to these peers, but they report it as disconnected, as they do if they cannot dial it. */
     record OneWayLinks(String member, List<String> peers) implements Finding {}
@@ -148,12 +124,7 @@ public sealed interface Finding {
     record Waiting(List<String> members) implements Finding {}
 
     /** These members have left the cluster, and another cluster accepts their clients' requests. */
-    record Replaced(List<String> members) implements Finding {
-        @Override
-        public Severity severity() {
-            return Severity.CRITICAL;
-        }
-    }
+    record Replaced(List<String> members) implements Critical {}
 
     /**
      * These members cannot be reached from this computer, all for the same reason.
@@ -183,12 +154,7 @@ public sealed interface Finding {
 
     /** These members are reachable only at the addresses that the user entered, not at their advertised URLs. */
     record AdvertisedUrlsUnreachable(List<String> members, List<String> entered, List<String> advertised)
-            implements Finding {
-        @Override
-        public Severity severity() {
-            return Severity.INFO;
-        }
-    }
+            implements Informational {}
 
     /** These members were added and have never started. */
     record Unstarted(List<String> members, boolean areLearners) implements Finding {
@@ -199,12 +165,7 @@ public sealed interface Finding {
     }
 
     /** These learners are running or starting, and have not been promoted. */
-    record Learners(List<String> members) implements Finding {
-        @Override
-        public Severity severity() {
-            return Severity.INFO;
-        }
-    }
+    record Learners(List<String> members) implements Informational {}
 
     /** These members respond, but are cut off from the leader. */
     record Isolated(List<String> members) implements Finding {}

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
@@ -233,7 +232,7 @@ public final class LocalRow extends VBox implements AutoCloseable {
     }
 
     private static String join(List<Endpoint> endpoints) {
-        return endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(","));
+        return Endpoint.formatList(endpoints);
     }
 
     private void showAddress() {

@@ -47,16 +47,10 @@ public final class EndpointRotation {
         endpoints = checked(others);
     }
 
-    /** The endpoint that the next request tries first. */
-    public Endpoint preferred() {
-        List<Endpoint> known = endpoints;
-        return known.get(Math.max(0, known.indexOf(preferred)));
-    }
-
     /** Makes later requests start at the next endpoint, if they would start at this one. */
     public void avoid(Endpoint suspect) {
         List<Endpoint> known = endpoints;
-        if (preferred().equals(suspect)) {
+        if (current().equals(suspect)) {
             preferred = known.get((known.indexOf(suspect) + 1) % known.size());
         }
     }

@@ -47,7 +47,7 @@ public final class AppCluster {
 
     /** Throws unless the cluster already has the requested settings. Apart from auth, only its owner could store them. */
     public void requireSettings(ClusterSpec requested) throws ClusterException {
-        ClusterRecord stored = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
+        ClusterRecord stored = files.requireRecord();
         ClusterOpening.requireCompatible(cluster.folder(), stored, requested);
         ClusterSettings wanted = stored.settings().changedBy(requested);
         if (!wanted.equals(stored.settings().withAuth(wanted.security().auth()))) {

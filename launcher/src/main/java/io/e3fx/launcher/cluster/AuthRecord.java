@@ -16,7 +16,6 @@ import io.e3fx.launcher.cluster.spec.Security;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -33,9 +32,6 @@ import java.util.List;
  * @param folder the cluster's directory
  */
 public record AuthRecord(Path folder) {
-
-    private static final ClientLimits LIMITS =
-            ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(2));
 
     /** Records a change that the members have applied. The next start leaves root's password as it is. */
     public void set(boolean auth) throws ClusterException {
@@ -87,7 +83,7 @@ public record AuthRecord(Path folder) {
     /** Whether the first member that responds has auth enabled in either keyspace. */
     private static boolean isEnabled(ClusterStatus cluster) throws InterruptedException {
         LocalAccess access = cluster.layout().access();
-        ClientLimits limits = access.withHandshakeTimeout(LIMITS);
+        ClientLimits limits = access.checkLimits();
         for (ClusterStatus.ObservedMember observed : cluster.members()) {
             if (observed.state() instanceof ProcessState.Up && cluster.quorum().hasMajority()) {
                 MemberLayout member = observed.member();

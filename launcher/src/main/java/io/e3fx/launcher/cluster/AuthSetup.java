@@ -4,7 +4,6 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.admin.AdminClient;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
-import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
@@ -57,15 +56,13 @@ public final class AuthSetup {
     public static void enable(KnownCluster cluster, String password) throws ClusterException, InterruptedException {
         ClusterException problem = new NotRunningException(cluster.name());
         ClusterStatus status = cluster.readStatus();
-        for (ClusterStatus.ObservedMember observed : status.members()) {
-            if (observed.state() instanceof ProcessState.Up) {
-                try {
-                    enable(List.of(observed.member()), password);
-                    tryMark(status.layout().access());
-                    return;
-                } catch (IOException | EtcdException e) {
-                    problem = new ClusterException(String.valueOf(e.getMessage()), e);
-                }
+        for (MemberLayout member : status.awake()) {
+            try {
+                enable(List.of(member), password);
+                tryMark(status.layout().access());
+                return;
+            } catch (IOException | EtcdException e) {
+                problem = new ClusterException(String.valueOf(e.getMessage()), e);
             }
         }
         throw problem;

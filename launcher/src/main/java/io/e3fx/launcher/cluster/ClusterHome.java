@@ -29,7 +29,12 @@ public record ClusterHome(Path root) {
 
     /** Returns the current user's cluster home. */
     public static ClusterHome ofUser() {
-        return of(System.getenv(), OperatingSystem.current(), Path.of(System.getProperty("user.home")));
+        return ofUser(System.getenv());
+    }
+
+    /** Returns the current user's home under the given environment variables. */
+    public static ClusterHome ofUser(Map<String, String> environment) {
+        return of(environment, OperatingSystem.current(), Path.of(System.getProperty("user.home")));
     }
 
     /**

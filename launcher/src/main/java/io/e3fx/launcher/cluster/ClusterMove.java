@@ -177,8 +177,6 @@ public final class ClusterMove {
     }
 
     static ClusterRecord record(ClusterFiles files) throws ClusterException {
-        return files.record()
-                .orElseThrow(() -> new ClusterException("the cluster does not exist"))
-                .withRemovedLast(files.folder());
+        return files.requireRecord().withRemovedLast(files.folder());
     }
 }

@@ -112,7 +112,7 @@ record ClusterOpening(
      */
     static ClusterOpening takeOver(Path folder, Set<String> starting) throws ClusterException, InterruptedException {
         return locked(folder, OwnerLock::tryAcquire, (files, lock) -> {
-            ClusterRecord stored = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
+            ClusterRecord stored = files.requireRecord();
             return reopen(files, lock, stored, starting);
         });
     }

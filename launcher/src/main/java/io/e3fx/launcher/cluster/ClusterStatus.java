@@ -1,9 +1,11 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.NotRunningException;
 import io.e3fx.launcher.cluster.spec.Quorum;
 import java.nio.file.Files;
 import java.util.List;
@@ -60,6 +62,13 @@ public record ClusterStatus(
         return members.stream().anyMatch(member -> member.state().processId().isPresent());
     }
 
+    /** Fails unless {@link #isRunning()}. */
+    public void requireRunning() throws NotRunningException {
+        if (!isRunning()) {
+            throw new NotRunningException(layout.name());
+        }
+    }
+
     /**
      * Whether the cluster has stopped because its members crashed. This needs an exit status or a cause, because a reboot
      * also ends the members of a detached cluster. A member that had failed before a {@code down} does not count.
@@ -99,6 +108,11 @@ public record ClusterStatus(
                 .filter(observed -> observed.state() instanceof ProcessState.Up)
                 .map(ObservedMember::member)
                 .toList();
+    }
+
+    /** Returns the client endpoints of the members that are {@link #awake()}. */
+    public List<Endpoint> awakeEndpoints() {
+        return awake().stream().map(MemberLayout::endpoint).toList();
     }
 
     /** Returns the named member, or throws {@link NoSuchElementException} with a message for the user. */

@@ -8,15 +8,10 @@ import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 
 /** Finds out whether a local cluster may serve clients that have no login. Methods block. */
 public final class GuestAccess {
-
-    /** The timeouts are short, because a healthy local member responds within milliseconds. */
-    private static final ClientLimits LIMITS =
-            ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(1500));
 
     private GuestAccess() {}
 
@@ -27,7 +22,7 @@ public final class GuestAccess {
 
     /** Returns whether the first member that responds has auth disabled for v2 or v3. */
     public static boolean isAuthDisabled(ClusterLayout layout, List<Endpoint> running) throws InterruptedException {
-        ClientLimits limits = layout.access().withHandshakeTimeout(LIMITS);
+        ClientLimits limits = layout.access().reportLimits();
         for (MemberLayout member : layout.members().stream()
                 .filter(one -> running.contains(one.endpoint()))
                 .toList()) {

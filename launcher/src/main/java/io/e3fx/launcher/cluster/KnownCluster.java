@@ -1,7 +1,6 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.ClientLimits;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.admin.SpaceQuota;
 import io.e3fx.client.members.Hosts;
@@ -59,9 +58,6 @@ public final class KnownCluster {
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration PAUSE = Duration.ofMillis(50);
-
-    private static final ClientLimits PROBE_LIMITS =
-            ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(1500));
 
     private static final String NOTHING_RAN =
             "no members were running; the cluster is now marked as stopped, and its data is kept";
@@ -122,7 +118,7 @@ public final class KnownCluster {
     }
 
     private ClusterStatus observe(Set<String> responding) throws ClusterException {
-        ClusterRecord record = files.record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
+        ClusterRecord record = files.requireRecord();
         ClusterLayout layout = ClusterLayout.read(folder, record);
         ClusterStatus.Ownership ownership = ownership();
         ProcessTable runs = files.processTable();
@@ -268,9 +264,7 @@ public final class KnownCluster {
 
     private ClusterStatus requireRunning() throws ClusterException {
         ClusterStatus status = readStatus();
-        if (!status.isRunning()) {
-            throw new NotRunningException(name());
-        }
+        status.requireRunning();
         return status;
     }
 
@@ -292,13 +286,11 @@ public final class KnownCluster {
             throw new ClusterException(cluster.quorum().message());
         }
         ClusterException problem = new NotRunningException(name());
-        for (ClusterStatus.ObservedMember observed : cluster.members()) {
-            if (observed.state() instanceof ProcessState.Up) {
-                try {
-                    return MemberAdmin.forSnapshot(observed.member()).snapshot();
-                } catch (ClusterException e) {
-                    problem = e;
-                }
+        for (MemberLayout member : cluster.awake()) {
+            try {
+                return MemberAdmin.forSnapshot(member).snapshot();
+            } catch (ClusterException e) {
+                problem = e;
             }
         }
         throw problem;
@@ -329,14 +321,11 @@ public final class KnownCluster {
     /** Reads the quota and alarms from the first member that responds in time, and checks whether the disk is full. */
     public StorageStatus storage(ClusterStatus observed) throws InterruptedException {
         boolean isDiskFull = StorageStatus.isOnFullDisk(folder);
-        for (ClusterStatus.ObservedMember member : observed.members()) {
-            if (member.state() instanceof ProcessState.Up) {
-                Optional<SpaceQuota> quota = new MemberAdmin(
-                                member.member(), observed.layout().access().withHandshakeTimeout(PROBE_LIMITS))
-                        .quota();
-                if (quota.isPresent()) {
-                    return new StorageStatus(name(), quota, isDiskFull);
-                }
+        for (MemberLayout member : observed.awake()) {
+            Optional<SpaceQuota> quota =
+                    new MemberAdmin(member, observed.layout().access().reportLimits()).quota();
+            if (quota.isPresent()) {
+                return new StorageStatus(name(), quota, isDiskFull);
             }
         }
         return new StorageStatus(name(), Optional.empty(), isDiskFull);

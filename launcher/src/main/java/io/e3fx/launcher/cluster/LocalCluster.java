@@ -1,6 +1,5 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.transport.Endpoint;
@@ -58,9 +57,6 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class LocalCluster implements AutoCloseable {
 
-    private static final ClientLimits HEALTH_LIMITS =
-            ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(2));
-
     /** How long a temporary owner waits for the commands of other callers. Those time out earlier. */
     private static final Duration COMMANDS_TIMEOUT = Duration.ofMinutes(5);
 
@@ -96,12 +92,11 @@ public final class LocalCluster implements AutoCloseable {
     private final SequencedMap<String, NodeProcess> members = new LinkedHashMap<>();
     private volatile ClusterRecord record;
 
-    private LocalCluster(
-            Path folder, ClusterOpening opening, boolean isTemporary, NodeRuntime runtime, ClusterListener listener)
+    private LocalCluster(ClusterOpening opening, boolean isTemporary, NodeRuntime runtime, ClusterListener listener)
             throws IOException {
         this.opening = opening;
         this.isTemporary = isTemporary;
-        this.setup = new ClusterSetup(folder);
+        this.setup = new ClusterSetup(opening.files().folder());
         this.runtime = runtime;
         this.listener = listener;
         this.record = opening.cluster();
@@ -109,7 +104,7 @@ public final class LocalCluster implements AutoCloseable {
         this.changes = new MemberChanges(this);
         this.handler = new CommandHandler(this);
         ClientOptions options = setup.admitted(layout.access().guestOptions())
-                .withLimits(layout.access().withHandshakeTimeout(HEALTH_LIMITS));
+                .withLimits(layout.access().checkLimits());
         // Bind the port before creating the client, so that a failure to bind leaves nothing to close.
         this.ownerPort = new OwnerPort(opening.files().commandPortFile(), handler, handler, this::release);
         this.client = new V2Client(layout.endpoints(), options);
@@ -146,7 +141,7 @@ public final class LocalCluster implements AutoCloseable {
 
     static LocalCluster open(ClusterOpening opening, ClusterSpec spec, NodeRuntime runtime, ClusterListener listener)
             throws ClusterException {
-        LocalCluster cluster = open(opening.files().folder(), opening, false, runtime, listener);
+        LocalCluster cluster = open(opening, false, runtime, listener);
         cluster.seed = spec.seed();
         return cluster;
     }
@@ -154,19 +149,19 @@ public final class LocalCluster implements AutoCloseable {
     /** Takes ownership of a detached cluster. Assigns ports only to the members in {@code starting}. */
     static LocalCluster takeOver(Path folder, Set<String> starting, NodeRuntime runtime)
             throws ClusterException, InterruptedException {
-        return open(folder, ClusterOpening.takeOver(folder, starting), true, runtime, _ -> {});
+        return open(ClusterOpening.takeOver(folder, starting), true, runtime, _ -> {});
     }
 
     private static LocalCluster open(
-            Path folder, ClusterOpening opening, boolean isTemporary, NodeRuntime runtime, ClusterListener listener)
+            ClusterOpening opening, boolean isTemporary, NodeRuntime runtime, ClusterListener listener)
             throws ClusterException {
         try {
-            LocalCluster cluster = new LocalCluster(folder, opening, isTemporary, runtime, listener);
+            LocalCluster cluster = new LocalCluster(opening, isTemporary, runtime, listener);
             cluster.begin();
             return cluster;
         } catch (IOException e) {
             opening.release();
-            throw ClusterOpening.unusable(folder, e);
+            throw ClusterOpening.unusable(opening.files().folder(), e);
         }
     }
 

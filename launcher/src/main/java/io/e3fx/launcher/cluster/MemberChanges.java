@@ -322,14 +322,10 @@ final class MemberChanges {
             throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
         unregister(name, id);
         MemberLayout member = cluster.layout().member(name);
-        deleteData(member);
-        try {
-            Folders.delete(new MemberExit(member).file());
-            Folders.delete(member.logFile());
-            Folders.delete(NodeLog.rotatedFile(member.logFile()));
-        } catch (IOException e) {
-            throw new ClusterException("cannot delete " + ClusterException.reason(e), e);
-        }
+        delete(member.dataDirectory());
+        delete(new MemberExit(member).file());
+        delete(member.logFile());
+        delete(NodeLog.rotatedFile(member.logFile()));
         cluster.removeEntry(name);
         awaitUnlisted(id);
         cluster.emit(new ClusterEvent.Removed(name));
@@ -347,8 +343,7 @@ final class MemberChanges {
     private void wipeAndRejoin(String name, Optional<String> id)
             throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
         unregister(name, id);
-        MemberLayout member = cluster.layout().member(name);
-        deleteData(member);
+        delete(cluster.layout().member(name).dataDirectory());
         cluster.putEntry(cluster.record().entry(name).joining());
         cluster.emit(new ClusterEvent.Wiped(name));
         try {
@@ -377,9 +372,9 @@ final class MemberChanges {
         cluster.member(name).awaitExitOrStop(LEAVE_DEADLINE);
     }
 
-    private static void deleteData(MemberLayout member) throws ClusterException {
+    private static void delete(Path path) throws ClusterException {
         try {
-            Folders.delete(member.dataDirectory());
+            Folders.delete(path);
         } catch (IOException e) {
             throw new ClusterException("cannot delete " + ClusterException.reason(e), e);
         }

@@ -1,25 +1,18 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.client.ClientLimits;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.admin.AdminClient;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
-import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Warns that a backup of the v3 keyspace lacks a local cluster's v2 keys. Methods block. */
 public final class OmittedKeys {
-
-    private static final ClientLimits LIMITS =
-            ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(2));
 
     private OmittedKeys() {}
 
@@ -28,8 +21,7 @@ public final class OmittedKeys {
             throws InterruptedException {
         Optional<KnownCluster> cluster;
         try {
-            cluster = ClusterHome.of(environment, OperatingSystem.current(), Path.of(System.getProperty("user.home")))
-                    .clusterAt(addresses);
+            cluster = ClusterHome.ofUser(environment).clusterAt(addresses);
         } catch (InvalidPathException _) {
             return Optional.empty();
         }
@@ -45,8 +37,7 @@ public final class OmittedKeys {
         try {
             List<MemberLayout> members = cluster.readStatus().awake();
             for (MemberLayout member : members) {
-                try (AdminClient admin =
-                        new MemberAdmin(member, member.access().withHandshakeTimeout(LIMITS)).client()) {
+                try (AdminClient admin = new MemberAdmin(member, member.access().checkLimits()).client()) {
                     if (admin.hasV2Keys().orElse(true)) {
                         return true;
                     }

@@ -90,7 +90,7 @@ final class OwnerLock {
         if (own.isEmpty() || pid.isEmpty()) {
             return e;
         }
-        String urls = String.join(",", own.stream().map(Endpoint::toString).toList());
+        String urls = Endpoint.formatList(own);
         return new ClusterInUseException(
                 ClusterRejection.of(ClusterRejection.Reason.IN_USE, Long.toString(pid.getAsLong()), urls));
     }

@@ -6,7 +6,6 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -74,8 +73,6 @@ public record SharedAccess(
 
     private static boolean lacksAuth(ClusterStatus status) throws InterruptedException {
         return GuestAccess.lacksAuthSetup(status.layout())
-                || GuestAccess.isAuthDisabled(
-                        status.layout(),
-                        status.awake().stream().map(MemberLayout::endpoint).toList());
+                || GuestAccess.isAuthDisabled(status.layout(), status.awakeEndpoints());
     }
 }

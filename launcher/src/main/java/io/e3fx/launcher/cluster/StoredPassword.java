@@ -1,7 +1,6 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
@@ -11,23 +10,17 @@ import io.e3fx.client.connect.ClusterClients;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureText;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
-import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Detects that root's password was changed in a local cluster, and says how to repair the stored one. */
 public final class StoredPassword {
-
-    /** The timeouts are short, because the check only adds advice to what a command does. */
-    private static final ClientLimits LIMITS =
-            ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(2));
 
     private StoredPassword() {}
 
@@ -41,11 +34,7 @@ public final class StoredPassword {
         if (!access.security().auth() || !cluster.quorum().hasMajority()) {
             return Optional.empty();
         }
-        List<Endpoint> member = cluster.members().stream()
-                .filter(observed -> observed.state() instanceof ProcessState.Up)
-                .map(observed -> observed.member().endpoint())
-                .limit(1)
-                .toList();
+        List<Endpoint> member = cluster.awakeEndpoints().stream().limit(1).toList();
         for (ApiVersion api : apis) {
             if (isRejected(access, member, api)) {
                 return Optional.of(advice(access, api).message());
@@ -116,7 +105,7 @@ public final class StoredPassword {
     private static boolean isRejected(LocalAccess access, List<Endpoint> member, ApiVersion api)
             throws InterruptedException {
         try {
-            ClientOptions options = access.options().withLimits(access.withHandshakeTimeout(LIMITS));
+            ClientOptions options = access.options().withLimits(access.checkLimits());
             try (ClusterClient client = ClusterClients.open(api, member, options)) {
                 var _ = client.readSerializable(Key.of("/_e3fx"));
                 return false;

@@ -14,7 +14,6 @@ import io.e3fx.files.SaveTarget;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.recovery.RecoveryText;
-import io.e3fx.os.OperatingSystem;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.recovery.RecoveryReport;
 import java.nio.file.Path;
@@ -82,8 +81,7 @@ public record RecoveryActions(
     }
 
     private void showSaved(SaveTarget target, Path saved) {
-        String command = Shell.detect(System.getenv(), OperatingSystem.current())
-                .line(RecoveryText.restoreCommand(report, saved));
+        String command = Shell.detect(System.getenv()).line(RecoveryText.restoreCommand(report, saved));
         Banner result = new Banner();
         if (report.isPartial()) {
             new BackupTexts(texts).show(result, report);

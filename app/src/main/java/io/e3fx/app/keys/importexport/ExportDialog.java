@@ -25,7 +25,6 @@ import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.keyspace.kubernetes.ExportReport;
 import io.e3fx.launcher.cli.eject.Shell;
-import io.e3fx.os.OperatingSystem;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -170,7 +169,7 @@ final class ExportDialog extends RequestDialog {
     }
 
     private void showNextSteps(ExportReport report, Path file) {
-        String name = Shell.detect(System.getenv(), OperatingSystem.current()).line(List.of(file.toString()));
+        String name = Shell.detect(System.getenv()).line(List.of(file.toString()));
         String steps = String.join("\n", report.nextSteps(name, texts));
         FormArea text = FormArea.readOnly(steps);
         text.setId("export-steps");

@@ -10,7 +10,6 @@ import io.e3fx.app.ui.value.EncryptionPrompt;
 import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.keyspace.kubernetes.LostNamespace;
 import io.e3fx.launcher.cli.eject.Shell;
-import io.e3fx.os.OperatingSystem;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.control.CheckBox;
@@ -55,7 +54,7 @@ final class ObjectOptions extends VBox {
                 texts.get("objects.lost.travel", String.valueOf(revision));
             case LostNamespace.Before.Compacted _, LostNamespace.Before.Unknown _ ->
                 texts.get("objects.lost.recover") + "\n"
-                        + Shell.detect(System.getenv(), OperatingSystem.current())
+                        + Shell.detect(System.getenv())
                                 .line(List.of(
                                         "e3fx",
                                         "export",

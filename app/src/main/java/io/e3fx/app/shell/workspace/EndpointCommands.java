@@ -10,7 +10,6 @@ import io.e3fx.app.page.TerminalDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.transport.Endpoint;
 import java.util.List;
-import java.util.stream.Collectors;
 import javafx.beans.value.ObservableValue;
 
 /** The commands that give the address of the tab's cluster to other programs. */
@@ -62,10 +61,7 @@ final class EndpointCommands {
         if (endpoints.isEmpty()) {
             page.host().warn(page.text("local.portsTaken"));
         } else {
-            page.host()
-                    .copy(
-                            endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(",")),
-                            page.text("empty.endpoints"));
+            page.host().copy(Endpoint.formatList(endpoints), page.text("empty.endpoints"));
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A client URL of a member, such as {@code http://127.0.0.1:2379}. Immutable. The host may contain an underscore, as
@@ -104,6 +105,11 @@ public record Endpoint(URI uri, Optional<String> memberId) {
             throw new IllegalArgumentException("URL is empty");
         }
         return endpoints;
+    }
+
+    /** Returns the URLs separated by commas, as {@link #parseList(String)} reads them. */
+    public static String formatList(List<Endpoint> endpoints) {
+        return endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(","));
     }
 
     /** Returns the host name or address. An IPv6 address includes its brackets. */

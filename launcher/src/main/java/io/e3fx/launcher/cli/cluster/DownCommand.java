@@ -4,11 +4,11 @@ import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.spec.ClusterException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -27,15 +27,13 @@ import picocli.CommandLine.Mixin;
             "3:the cluster is not running"
         },
         footer = {"", "Examples:", "  e3fx down", "  e3fx down demo"})
-public final class DownCommand implements Callable<Integer> {
-
-    private final CommandContext context;
+public final class DownCommand extends Subcommand {
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
 
     public DownCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.MemberNames;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.eject.Ejection;
 import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -24,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
             "  e3fx eject -c demo --format compose >compose.yaml",
             "  e3fx eject --format systemd etcd1 >~/.config/systemd/user/etcd1.service"
         })
-public final class EjectCommand implements Callable<Integer> {
+public final class EjectCommand extends Subcommand {
 
     /** The system property in which the start script passes the directory of the running build. */
     static final String BUILD_FOLDER = "e3fx.build";
@@ -59,8 +59,6 @@ public final class EjectCommand implements Callable<Integer> {
             The output of 'e3fx eject' runs from this folder, so later builds leave it here.
             Delete it when nothing uses it any more.
             """;
-
-    private final CommandContext context;
 
     @Mixin
     private final ClusterOption cluster = new ClusterOption();
@@ -76,7 +74,7 @@ public final class EjectCommand implements Callable<Integer> {
     private List<String> members = new ArrayList<>();
 
     public EjectCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -86,7 +84,6 @@ public final class EjectCommand implements Callable<Integer> {
         ClusterSecrets secrets = new ClusterSecrets(status.layout().access());
         if (secrets.isAuthPending()) {
             throw new CommandFailure(
-                    ExitCode.FAILED,
                     "auth is not enabled yet: run '" + ClusterName.commandLine("up", known.name()) + "' first");
         }
         Seeding.requireFinished(known.folder());
@@ -95,7 +92,7 @@ public final class EjectCommand implements Callable<Integer> {
             secrets.renew(Instant.now());
         }
         NodeRuntime runtime = NodeRuntime.find();
-        List<MemberLayout> wanted = MemberNames.namedOrAll(context, known, status, members).stream()
+        List<MemberLayout> wanted = MemberNames.namedOrAll(context, status, members).stream()
                 .map(ClusterStatus.ObservedMember::member)
                 .toList();
         Ejection ejection = new Ejection(

@@ -8,6 +8,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.EndpointsOrigin;
 import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cluster.AuthRecord;
 import io.e3fx.launcher.cluster.ClusterAddresses;
@@ -20,7 +21,6 @@ import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
-import io.e3fx.os.OperatingSystem;
 import io.e3fx.os.StandardStreams;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -32,8 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,7 +64,7 @@ import picocli.CommandLine.Option;
             "  e3fx env --shell powershell | Out-String | Invoke-Expression",
             "  for /f \"delims=\" %%i in ('e3fx env --shell cmd') do @%%i"
         })
-public final class EnvCommand implements Callable<Integer> {
+public final class EnvCommand extends Subcommand {
 
     private static final List<String> VARIABLES =
             List.of(CommandContext.CLUSTER_VARIABLE, "ETCDCTL_API", "ETCDCTL_ENDPOINTS");
@@ -81,8 +79,6 @@ public final class EnvCommand implements Callable<Integer> {
      * The variable that lists the TLS and login variables exported by e3fx, to distinguish them from the user's own.
      */
     private static final String EXPORTED = "E3FX_EXPORTED";
-
-    private final CommandContext context;
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
@@ -106,7 +102,7 @@ public final class EnvCommand implements Callable<Integer> {
     private Optional<Integer> api = Optional.empty();
 
     public EnvCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -114,7 +110,7 @@ public final class EnvCommand implements Callable<Integer> {
         if (api.isPresent() && api.get() != 2 && api.get() != 3) {
             throw new CommandFailure(ExitCode.USAGE, "--api must be 2 or 3, not " + api.get());
         }
-        Shell language = shell.orElseGet(() -> Shell.detect(context.environment(), OperatingSystem.current()));
+        Shell language = shell.orElseGet(() -> Shell.detect(context.environment()));
         if (unset) {
             Stream.of(VARIABLES.stream(), CONTROL_VARIABLES.stream(), staleVariables(context.environment(), false))
                     .flatMap(names -> names)
@@ -124,9 +120,7 @@ public final class EnvCommand implements Callable<Integer> {
         }
         KnownCluster known = context.existingCluster(cluster.name());
         ClusterStatus status = known.readStatus();
-        if (!status.isRunning()) {
-            throw CommandFailure.notRunning(known);
-        }
+        status.requireRunning();
         ClusterSetup setup = new ClusterSetup(known.folder());
         if (setup.isPending()) {
             throw new CommandFailure(ExitCode.DEGRADED, setup.rejection().message());
@@ -186,7 +180,7 @@ public final class EnvCommand implements Callable<Integer> {
         SequencedMap<String, String> values = new LinkedHashMap<>();
         values.put(VARIABLES.get(0), cluster);
         values.put(VARIABLES.get(1), Integer.toString(api));
-        String endpoints = layout.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(","));
+        String endpoints = Endpoint.formatList(layout.endpoints());
         values.put(VARIABLES.get(2), endpoints);
         values.put(EndpointsOrigin.VARIABLE, EndpointsOrigin.value(endpoints, layout.folder()));
         layout.listenEndpoints().ifPresent(urls -> values.put(LISTEN_ENDPOINTS, urls));

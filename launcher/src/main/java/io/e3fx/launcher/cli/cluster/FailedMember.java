@@ -81,7 +81,6 @@ final class FailedMember {
     }
 
     private static String command(String verb, ClusterLayout cluster, MemberLayout member) {
-        String name = String.valueOf(cluster.folder().getFileName());
-        return ClusterName.optionCommandLine(verb, name) + " " + member.name();
+        return ClusterName.optionCommandLine(verb, cluster.name()) + " " + member.name();
     }
 }

@@ -46,8 +46,7 @@ final class ListenReport {
 
     private static Optional<String> disabledAuth(ClusterLayout layout, List<Endpoint> running, String problem)
             throws InterruptedException {
-        String up = ClusterName.commandLine(
-                "up --auth", String.valueOf(layout.folder().getFileName()));
+        String up = ClusterName.commandLine("up --auth", layout.name());
         return GuestAccess.isAuthDisabled(layout, running)
                 ? Optional.of(problem + ": restart the cluster with '" + up + "'")
                 : Optional.empty();

@@ -5,6 +5,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.MemberNames;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -15,14 +16,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code e3fx logs}: prints the members' logs in chronological order. */
 @Command(
@@ -37,7 +34,7 @@ import picocli.CommandLine.Spec;
             "  e3fx logs -f etcd1 etcd2",
             "  e3fx logs -n 500 etcd3"
         })
-public final class LogsCommand implements Callable<Integer> {
+public final class LogsCommand extends Subcommand {
 
     /** How often the logs are checked for new lines. The interval is short enough to cause no noticeable delay. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -48,8 +45,6 @@ public final class LogsCommand implements Callable<Integer> {
             AnsiColours.Tone.GOOD,
             AnsiColours.Tone.MAGENTA,
             AnsiColours.Tone.BLUE);
-
-    private final CommandContext context;
 
     @Mixin
     private final ClusterOption cluster = new ClusterOption();
@@ -69,22 +64,19 @@ public final class LogsCommand implements Callable<Integer> {
     @Parameters(arity = "0..*", paramLabel = "MEMBER", description = "Show only these members.")
     private List<String> members = new ArrayList<>();
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     public LogsCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
         if (count < 0) {
-            throw new ParameterException(spec.commandLine(), "--lines must be 0 or more");
+            throw invalid("--lines must be 0 or more");
         }
         KnownCluster known = context.existingCluster(cluster.name());
         ClusterStatus status = known.readStatus();
         MergedLogs logs = new MergedLogs(
-                MemberNames.namedOrAll(context, known, status, members).stream()
+                MemberNames.namedOrAll(context, status, members).stream()
                         .map(each -> new LogTail(each.member()))
                         .toList(),
                 (position, prefix) -> context.colours().paint(TONES.get(position % TONES.size()), prefix));

@@ -5,6 +5,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.JsonOption;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Table;
 import io.e3fx.launcher.cli.terminal.Table.Cell;
@@ -16,7 +17,6 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.text.Sizes;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,15 +26,13 @@ import picocli.CommandLine.Mixin;
         name = "ls",
         description = "List all clusters, running or stopped.",
         footer = {"", "Examples:", "  e3fx ls", "  e3fx ls --json"})
-public final class LsCommand implements Callable<Integer> {
-
-    private final CommandContext context;
+public final class LsCommand extends Subcommand {
 
     @Mixin
     private final JsonOption json = new JsonOption();
 
     public LsCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     /** One row of the listing. The status is empty if the cluster's file is corrupt. */
@@ -76,7 +74,7 @@ public final class LsCommand implements Callable<Integer> {
     public Integer call() throws CommandFailure {
         List<Line> lines = context.clusters().stream().map(LsCommand::line).toList();
         if (json.isEnabled()) {
-            context.print(List.of(JsonOption.text(lines.stream().map(this::json).toList())));
+            context.printJson(lines.stream().map(this::json).toList());
         } else if (lines.isEmpty()) {
             context.console().out().println("No clusters yet. Start one with 'e3fx up'.");
         } else {

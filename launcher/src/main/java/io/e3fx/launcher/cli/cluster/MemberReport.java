@@ -1,6 +1,5 @@
 package io.e3fx.launcher.cli.cluster;
 
-import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
@@ -18,7 +17,6 @@ import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -38,10 +36,6 @@ record MemberReport(
         Optional<MemberFaults> faults)
         implements MemberPoller.Claim {
 
-    /** The timeouts are short, because a healthy local member responds within milliseconds. */
-    private static final ClientLimits LIMITS =
-            ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(1500));
-
     /** Polls the running members concurrently; the result is in the order of the members. */
     static List<MemberReport> of(ClusterStatus cluster) throws ClusterException, InterruptedException {
         if (new ClusterSetup(cluster.layout().folder()).isPending()) {
@@ -56,7 +50,7 @@ record MemberReport(
         }
         try (V2Client client = new V2Client(
                 cluster.layout().endpoints(),
-                options(cluster).withLimits(cluster.layout().access().withHandshakeTimeout(LIMITS)))) {
+                options(cluster).withLimits(cluster.layout().access().reportLimits()))) {
             return FanOut.poll(Scheduler.SYSTEM, cluster.members(), observed -> of(observed, client));
         }
     }
@@ -103,7 +97,7 @@ record MemberReport(
     }
 
     private static MemberAdmin admin(ClusterStatus.ObservedMember observed) {
-        return new MemberAdmin(observed.member(), observed.member().access().withHandshakeTimeout(LIMITS));
+        return new MemberAdmin(observed.member(), observed.member().access().reportLimits());
     }
 
     @Override

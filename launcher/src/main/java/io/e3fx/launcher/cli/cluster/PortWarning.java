@@ -9,7 +9,6 @@ import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.Security;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Warns that a cluster is not at the ports where clients expect it. Not thread-safe. */
 final class PortWarning {
@@ -31,11 +30,8 @@ final class PortWarning {
         }
         // Prefer a command that also works if e3fx is not on the PATH.
         String command = layout.settings().security().equals(Security.NONE)
-                ? shell.set(
-                        "ETCDCTL_ENDPOINTS",
-                        layout.endpoints().stream().map(Endpoint::toString).collect(Collectors.joining(",")))
-                : shell.evaluate(
-                        shell.line(programs.e3fx("env")) + " " + layout.folder().getFileName() + " --api 3");
+                ? shell.set("ETCDCTL_ENDPOINTS", Endpoint.formatList(layout.endpoints()))
+                : shell.evaluate(shell.line(programs.e3fx("env")) + " " + layout.name() + " --api 3");
         return List.of(
                 colours.paint(AnsiColours.Tone.WARNING, "WARNING: " + String.join("; ", causes) + "."),
                 "Clients that connect there do not reach this cluster. To point etcdctl at it without --endpoints, run:",

@@ -7,6 +7,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.JsonOption;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Table;
 import io.e3fx.launcher.cli.terminal.Table.Cell;
@@ -28,7 +29,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -37,9 +37,7 @@ import picocli.CommandLine.Mixin;
         name = "ps",
         description = "List the members of a cluster: state, role, Raft index, memory, ports.",
         footer = {"", "Examples:", "  e3fx ps", "  e3fx ps demo", "  e3fx ps --json"})
-public final class PsCommand implements Callable<Integer> {
-
-    private final CommandContext context;
+public final class PsCommand extends Subcommand {
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
@@ -48,7 +46,7 @@ public final class PsCommand implements Callable<Integer> {
     private final JsonOption json = new JsonOption();
 
     public PsCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     /** A member's status, with the process statistics from the operating system. */
@@ -62,9 +60,9 @@ public final class PsCommand implements Callable<Integer> {
         List<Line> lines = MemberReport.of(seen).stream().map(PsCommand::line).toList();
         if (json.isEnabled()) {
             NodeRuntime runtime = NodeRuntime.find();
-            context.print(List.of(JsonOption.text(lines.stream()
+            context.printJson(lines.stream()
                     .map(line -> json(line, seen.layout(), runtime).withAll(StorageReport.json(storage)))
-                    .toList())));
+                    .toList());
         } else {
             context.print(table(lines).lines(context.colours()));
             context.print(StorageReport.problems(storage, context.colours()));

@@ -4,12 +4,12 @@ import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,9 +22,7 @@ import picocli.CommandLine.Option;
             "Its member count and ports are kept for the next 'up'."
         },
         footer = {"", "Examples:", "  e3fx reset", "  e3fx reset demo --yes", "  e3fx reset demo --forget"})
-public final class ResetCommand implements Callable<Integer> {
-
-    private final CommandContext context;
+public final class ResetCommand extends Subcommand {
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
@@ -38,7 +36,7 @@ public final class ResetCommand implements Callable<Integer> {
     private boolean forget;
 
     public ResetCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

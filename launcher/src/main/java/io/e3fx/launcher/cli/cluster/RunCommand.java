@@ -5,6 +5,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Interruption;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.terminal.ChildProcesses;
 import io.e3fx.launcher.cluster.ClusterAddresses;
 import io.e3fx.launcher.cluster.ClusterHome;
@@ -30,14 +31,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code e3fx run}: runs one command with a temporary cluster. */
 @Command(
@@ -68,15 +65,13 @@ import picocli.CommandLine.Spec;
             "  e3fx run --keep-logs target/etcd-logs -- mvn verify",
             "  e3fx run --members 1 --from fixture.e3fx -- pytest"
         })
-public final class RunCommand implements Callable<Integer> {
+public final class RunCommand extends Subcommand {
 
     /** As in env(1) and docker run, our own failures use exit statuses that the user's command is unlikely to use. */
     private static final int CLUSTER_FAILED = 125;
 
     private static final int COMMAND_NOT_STARTED = 127;
     private static final int INTERRUPTED = 130;
-
-    private final CommandContext context;
 
     @Option(
             names = {"-m", "--members"},
@@ -103,11 +98,8 @@ public final class RunCommand implements Callable<Integer> {
     @Parameters(paramLabel = "COMMAND", arity = "1..*", description = "The program and its arguments.")
     private List<String> command = new ArrayList<>();
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     public RunCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -115,7 +107,7 @@ public final class RunCommand implements Callable<Integer> {
         ClusterSpec wanted = clusterSpec();
         if (keepLogs.filter(path -> Files.exists(path) && !Files.isDirectory(path))
                 .isPresent()) {
-            throw new ParameterException(spec.commandLine(), "--keep-logs: " + keepLogs.get() + " is not a directory");
+            throw invalid("--keep-logs: " + keepLogs.get() + " is not a directory");
         }
         try (Interruption _ = new Interruption();
                 TemporaryCluster cluster = new TemporaryCluster()) {
@@ -171,12 +163,8 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private ClusterSpec clusterSpec() {
-        try {
-            return options.applyTo(new ClusterSpec(
-                    OptionalInt.of(members), OptionalInt.empty(), Optional.empty(), from.map(SavedCluster::new)));
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
-        }
+        return fromArguments(() -> options.applyTo(new ClusterSpec(
+                OptionalInt.of(members), OptionalInt.empty(), Optional.empty(), from.map(SavedCluster::new))));
     }
 
     private Process start(ClusterHome home, ClusterLayout layout) throws CommandFailure, ClusterException, IOException {

@@ -4,6 +4,7 @@ import io.e3fx.launcher.cli.command.ClusterArgument;
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -16,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -41,12 +41,10 @@ import picocli.CommandLine.Parameters;
             "  e3fx save monday.e3fx",
             "  e3fx save monday.e3fx demo && e3fx up copy --from monday.e3fx"
         })
-public final class SaveCommand implements Callable<Integer> {
+public final class SaveCommand extends Subcommand {
 
     /** How long to wait for the remaining members once the first member is ready. */
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(5);
-
-    private final CommandContext context;
 
     @Parameters(index = "0", paramLabel = "FILE", description = "Output file; prompts before overwriting.")
     private Path file = Path.of("");
@@ -58,7 +56,7 @@ public final class SaveCommand implements Callable<Integer> {
     private final YesOption yes = new YesOption();
 
     public SaveCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -68,7 +66,6 @@ public final class SaveCommand implements Callable<Integer> {
             yes.confirm(context, "the contents of " + file);
         } else if (Files.exists(file) || !Files.isDirectory(file.resolveSibling("."))) {
             throw new CommandFailure(
-                    ExitCode.FAILED,
                     file + " is not a regular file, or its directory does not exist: specify another path");
         }
         if (known.readStatus().isRunning()) {

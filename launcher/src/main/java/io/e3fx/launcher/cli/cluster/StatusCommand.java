@@ -10,6 +10,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.JsonOption;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cluster.ClusterAddresses;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -47,7 +47,7 @@ import picocli.CommandLine.Mixin;
                     + " is active or the disk is full"
         },
         footer = {"", "Examples:", "  e3fx status", "  e3fx status demo --json"})
-public final class StatusCommand implements Callable<Integer> {
+public final class StatusCommand extends Subcommand {
 
     private enum Health {
         HEALTHY,
@@ -57,8 +57,6 @@ public final class StatusCommand implements Callable<Integer> {
         STOPPED
     }
 
-    private final CommandContext context;
-
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
 
@@ -66,7 +64,7 @@ public final class StatusCommand implements Callable<Integer> {
     private final JsonOption json = new JsonOption();
 
     public StatusCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     private record Report(
@@ -125,13 +123,11 @@ public final class StatusCommand implements Callable<Integer> {
                 members,
                 known.addresses(status),
                 MemberReport.unprotectedKeyspace(members),
-                ListenReport.warning(
-                        status.layout(),
-                        status.awake().stream().map(MemberLayout::endpoint).toList()),
+                ListenReport.warning(status.layout(), status.awakeEndpoints()),
                 known.storage(status));
         report.addresses().warnings().forEach(context::warn);
         if (json.isEnabled()) {
-            context.console().out().println(JsonOption.text(json(report)));
+            context.printJson(json(report));
         } else {
             context.print(lines(report, context.colours()));
         }
@@ -173,10 +169,7 @@ public final class StatusCommand implements Callable<Integer> {
         StorageReport.problems(report.storage(), colours).forEach(line -> lines.add("  " + line));
         FailedMember.lines(report.status()).forEach(line -> lines.add("  " + line));
         lines.add("  Owner       " + ownerText(report.status()));
-        lines.add("  Clients     "
-                + report.addresses().endpoints().stream()
-                        .map(Endpoint::toString)
-                        .collect(Collectors.joining(",")));
+        lines.add("  Clients     " + Endpoint.formatList(report.addresses().endpoints()));
         ListenReport.address(report.addresses().own()).ifPresent(address -> lines.add("  Listen      " + address));
         report.listenWarning()
                 .ifPresent(line -> lines.add("  Exposed     " + colours.paint(AnsiColours.Tone.WARNING, line)));

@@ -7,6 +7,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Interruption;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cluster.AppCluster;
 import io.e3fx.launcher.cluster.AuthSetup;
@@ -34,13 +35,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code e3fx up}: starts a local cluster, prints usage examples, and runs until Ctrl+C or {@code e3fx down}. */
 @Command(
@@ -73,7 +70,7 @@ import picocli.CommandLine.Spec;
             "  e3fx up --fresh --yes",
             "  e3fx up copy --from monday.e3fx"
         })
-public final class UpCommand implements Callable<Integer> {
+public final class UpCommand extends Subcommand {
 
     /** How long to wait for the remaining members once the first is ready. They may be replaying a long log. */
     private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
@@ -84,8 +81,6 @@ public final class UpCommand implements Callable<Integer> {
     private static final String WATCHERS_MUST_RESTART =
             "the revision goes back to the snapshot's: restart programs that"
                     + " watch this cluster, or they miss later writes without an error";
-
-    private final CommandContext context;
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
@@ -152,11 +147,8 @@ public final class UpCommand implements Callable<Integer> {
     @Mixin
     private final YesOption yes = new YesOption();
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     public UpCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -341,7 +333,7 @@ public final class UpCommand implements Callable<Integer> {
     private ClusterSpec requestedSpec(KnownCluster known) throws ClusterException {
         boolean createsCluster = basePort.isPresent() || fresh || from.isPresent();
         if (moveTo.isPresent() && createsCluster) {
-            throw new ParameterException(spec.commandLine(), "--move-to excludes --base-port, --fresh and --from");
+            throw invalid("--move-to excludes --base-port, --fresh and --from");
         }
         ClusterSettings stored = ClusterSettings.NONE;
         if (options.mayExpose() && known.exists()) {
@@ -364,7 +356,7 @@ public final class UpCommand implements Callable<Integer> {
             }
             return requested;
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+            throw invalid(String.valueOf(e.getMessage()));
         }
     }
 

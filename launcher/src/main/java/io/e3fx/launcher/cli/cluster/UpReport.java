@@ -10,7 +10,6 @@ import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cli.terminal.Table;
-import io.e3fx.launcher.cli.terminal.Table.Cell;
 import io.e3fx.launcher.cluster.ClusterAddresses;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -90,7 +89,7 @@ public final class UpReport implements ClusterListener {
 
     UpReport(CommandContext context) {
         this.console = context.console();
-        this.shell = Shell.detect(context.environment(), OperatingSystem.current());
+        this.shell = Shell.detect(context.environment());
         // Scripts may parse the output in a pipe, so it does not depend on the installation.
         this.programs = console.isTerminal() ? Programs.current() : Programs.UNKNOWN;
         this.colours = context.colours();
@@ -210,16 +209,15 @@ public final class UpReport implements ClusterListener {
     private void ready(ClusterStatus cluster, V2Client client, OnExit onExit)
             throws ClusterException, InterruptedException {
         ClusterAddresses addresses = new KnownCluster(cluster.layout().folder()).addresses(cluster);
-        List<Endpoint> awake =
-                cluster.awake().stream().map(MemberLayout::endpoint).toList();
+        List<Endpoint> awake = cluster.awakeEndpoints();
         Table table = new Table("Member", "Client", "Peer", "State");
         for (ClusterStatus.ObservedMember observed : cluster.members()) {
             MemberLayout member = observed.member();
-            table.row(List.of(
-                    Cell.of(member.name()),
-                    Cell.of(Integer.toString(member.ports().clientPort())),
-                    Cell.of(Integer.toString(member.ports().peerPort())),
-                    Cell.of(state(member, observed.state(), client.via(member.endpoint())))));
+            table.row(
+                    member.name(),
+                    Integer.toString(member.ports().clientPort()),
+                    Integer.toString(member.ports().peerPort()),
+                    state(member, observed.state(), client.via(member.endpoint())));
         }
         List<String> lines = new ArrayList<>();
         lines.add("");
@@ -277,10 +275,12 @@ public final class UpReport implements ClusterListener {
 
     private List<String> manualStart(ClusterStatus cluster) throws ClusterException {
         if (console.isTerminal()) {
-            String name = String.valueOf(cluster.layout().folder().getFileName());
+
             return List.of(
                     "To print the commands that start the members manually:",
-                    "  " + shell.line(programs.e3fx("eject", "-c", name)));
+                    "  "
+                            + shell.line(programs.e3fx(
+                                    "eject", "-c", cluster.layout().name())));
         }
         List<String> lines = new ArrayList<>(List.of("To start a member manually:"));
         for (MemberLayout member : cluster.layout().members()) {
@@ -356,9 +356,9 @@ public final class UpReport implements ClusterListener {
     }
 
     private static String nextCommands(ClusterLayout layout) {
-        String name = String.valueOf(layout.folder().getFileName());
-        return "list them with '" + ClusterName.commandLine("ps", name) + "', stop them with '"
-                + ClusterName.commandLine("down", name) + "'.";
+
+        return "list them with '" + ClusterName.commandLine("ps", layout.name()) + "', stop them with '"
+                + ClusterName.commandLine("down", layout.name()) + "'.";
     }
 
     /** Returns example commands: v3 writes with etcdctl and curl, then v2 requests that each use a different member. */

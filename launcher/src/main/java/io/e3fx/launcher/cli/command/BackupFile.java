@@ -31,7 +31,7 @@ public final class BackupFile implements AutoCloseable {
     /** Verifies and indexes a backup. The caller closes the index's file. */
     public SnapshotIndex index(Path path) throws CommandFailure, IOException, InterruptedException {
         if (!Files.exists(path)) {
-            throw new CommandFailure(ExitCode.FAILED, "no such file: " + path);
+            throw new CommandFailure("no such file: " + path);
         }
         try (Interruption _ = new Interruption();
                 Backup backup = open(path)) {
@@ -43,7 +43,7 @@ public final class BackupFile implements AutoCloseable {
             index.file().laterWrites().warning(path).ifPresent(context::warn);
             return index;
         } catch (SnapshotException e) {
-            throw new CommandFailure(ExitCode.FAILED, path + ": " + e.getMessage());
+            throw new CommandFailure(path + ": " + e.getMessage());
         }
     }
 

@@ -6,10 +6,8 @@ import io.e3fx.launcher.cli.terminal.TerminalText;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.spec.ClusterName;
-import io.e3fx.os.OperatingSystem;
 import io.e3fx.text.SimilarWord;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,9 +23,7 @@ public record CommandContext(Console console, Map<String, String> environment, C
     }
 
     public static CommandContext of(Console console, Map<String, String> environment) {
-        ClusterHome home =
-                ClusterHome.of(environment, OperatingSystem.current(), Path.of(System.getProperty("user.home")));
-        return new CommandContext(console, environment, home);
+        return new CommandContext(console, environment, ClusterHome.ofUser(environment));
     }
 
     public AnsiColours colours() {
@@ -36,6 +32,11 @@ public record CommandContext(Console console, Map<String, String> environment, C
 
     public void print(List<String> lines) {
         lines.forEach(console.out()::println);
+    }
+
+    /** Prints the output of {@code --json}. */
+    public void printJson(Object json) {
+        console.out().println(JsonOption.text(json));
     }
 
     public void warn(String warning) {
@@ -77,15 +78,14 @@ public record CommandContext(Console console, Map<String, String> environment, C
                         + ClusterName.commandLine("up", name)
                         + "'"
                         + (names.isEmpty() ? "" : "; 'e3fx ls' lists all clusters"));
-        throw new CommandFailure(ExitCode.FAILED, "cluster '" + name + "' does not exist" + hint);
+        throw new CommandFailure("cluster '" + name + "' does not exist" + hint);
     }
 
     public List<KnownCluster> clusters() throws CommandFailure {
         try {
             return home.clusters();
         } catch (IOException e) {
-            throw new CommandFailure(
-                    ExitCode.FAILED, "cannot read the directory " + home.root() + ": " + e.getMessage());
+            throw new CommandFailure("cannot read the directory " + home.root() + ": " + e.getMessage());
         }
     }
 }

@@ -3,8 +3,6 @@ package io.e3fx.launcher.cli.command;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.FailureText;
-import io.e3fx.launcher.cluster.KnownCluster;
-import io.e3fx.launcher.cluster.spec.ClusterName;
 
 /** Thrown when a command fails. The message is a single line for the user. */
 public final class CommandFailure extends Exception {
@@ -16,11 +14,9 @@ public final class CommandFailure extends Exception {
         this.exitCode = exitCode;
     }
 
-    public static CommandFailure notRunning(KnownCluster cluster) {
-        return new CommandFailure(
-                ExitCode.NOT_RUNNING,
-                "cluster '" + cluster.name() + "' is not running: start it with '"
-                        + ClusterName.commandLine("up", cluster.name()) + "'");
+    /** Creates a failure with the status {@link ExitCode#FAILED}. */
+    public CommandFailure(String message) {
+        this(ExitCode.FAILED, message);
     }
 
     /** Describes a failure of a command that has {@link ConnectionFlags}, and names the option if a login is missing. */

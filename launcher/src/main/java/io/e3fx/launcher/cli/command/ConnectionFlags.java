@@ -138,9 +138,7 @@ public final class ConnectionFlags {
         warnOfOtherCluster(context.cluster(cluster));
         KnownCluster known = context.existingCluster(cluster);
         ClusterStatus status = known.readStatus();
-        if (!status.isRunning()) {
-            throw CommandFailure.notRunning(known);
-        }
+        status.requireRunning();
         new ClusterSetup(known.folder()).requireFinished();
         // A local cluster's own certificates and password take precedence over the variables, which may belong to
         // another cluster.
@@ -298,7 +296,7 @@ public final class ConnectionFlags {
         return "ETCDCTL_" + option.substring(2).replace('-', '_').toUpperCase(Locale.ROOT);
     }
 
-    public ParameterException invalid(String message) {
+    ParameterException invalid(String message) {
         return new ParameterException(command.commandLine(), message);
     }
 }

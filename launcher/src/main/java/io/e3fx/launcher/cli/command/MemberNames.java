@@ -1,7 +1,6 @@
 package io.e3fx.launcher.cli.command;
 
 import io.e3fx.launcher.cluster.ClusterStatus;
-import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MemberRoles;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -22,30 +21,27 @@ public final class MemberNames {
      */
     public static ClusterStatus.ObservedMember require(ClusterStatus status, String name) throws CommandFailure {
         if (status.layout().isRemoved(name)) {
-            throw new CommandFailure(ExitCode.FAILED, status.layout().removalAdvice(name));
+            throw new CommandFailure(status.layout().removalAdvice(name));
         }
         List<String> names =
                 status.members().stream().map(member -> member.member().name()).toList();
         return status.member(name)
-                .orElseThrow(() -> new CommandFailure(
-                        ExitCode.FAILED,
-                        "unknown member '" + name + "'"
-                                + SimilarWord.closest(name, names)
-                                        .map(near -> ": did you mean '" + near + "'?")
-                                        .orElse(": the members are " + String.join(", ", names))));
+                .orElseThrow(() -> new CommandFailure("unknown member '" + name + "'"
+                        + SimilarWord.closest(name, names)
+                                .map(near -> ": did you mean '" + near + "'?")
+                                .orElse(": the members are " + String.join(", ", names))));
     }
 
     /**
      * Returns the names of existing members, without duplicates, for names that may be {@code leader} or {@code follower}.
      */
-    public static List<String> resolve(
-            KnownCluster known, ClusterStatus status, List<String> words, MemberRoles.Need need)
+    public static List<String> resolve(ClusterStatus status, List<String> words, MemberRoles.Need need)
             throws CommandFailure, ClusterException, InterruptedException {
         MemberRoles roles = new MemberRoles(status);
         Set<String> names = new LinkedHashSet<>();
         for (String word : words) {
-            if (roles.isRole(word) && !status.isRunning()) {
-                throw CommandFailure.notRunning(known);
+            if (roles.isRole(word)) {
+                status.requireRunning();
             }
             names.add(require(status, roles.resolve(word, need)).member().name());
         }
@@ -57,7 +53,7 @@ public final class MemberNames {
      * which member has a role that was given in place of a name.
      */
     public static List<ClusterStatus.ObservedMember> namedOrAll(
-            CommandContext context, KnownCluster known, ClusterStatus status, List<String> words)
+            CommandContext context, ClusterStatus status, List<String> words)
             throws CommandFailure, ClusterException, InterruptedException {
         Set<ClusterStatus.ObservedMember> members = new LinkedHashSet<>();
         for (String word : words) {
@@ -65,8 +61,8 @@ public final class MemberNames {
                 members.add(new ClusterStatus.ObservedMember(status.layout().member(word), new ProcessState.Stopped()));
                 continue;
             }
-            String name = resolve(known, status, List.of(word), MemberRoles.Need.CONNECTED)
-                    .getFirst();
+            String name =
+                    resolve(status, List.of(word), MemberRoles.Need.CONNECTED).getFirst();
             if (!name.equals(word)) {
                 context.console().err().println("e3fx: " + word + " is " + name);
             }

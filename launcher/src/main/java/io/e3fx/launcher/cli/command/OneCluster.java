@@ -31,20 +31,16 @@ public final class OneCluster {
             survey = new AddressSurveyor(client, api == ApiVersion.V3, options.scheduler()).run(addresses);
         }
         if (survey.isSplit()) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "the endpoints belong to different clusters: "
-                            + survey.clusters().stream().map(String::valueOf).collect(Collectors.joining(" and "))
-                            + "; pass the --endpoints of only one");
+            throw new CommandFailure("the endpoints belong to different clusters: "
+                    + survey.clusters().stream().map(String::valueOf).collect(Collectors.joining(" and "))
+                    + "; pass the --endpoints of only one");
         }
         if (!survey.divergedRevisions().isEmpty()) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "the endpoints hold different data: "
-                            + survey.divergedRevisions().entrySet().stream()
-                                    .map(at -> at.getKey().authority() + " is at revision " + at.getValue())
-                                    .collect(Collectors.joining(", "))
-                            + "; run e3fx doctor, or pass only one of them in --endpoints");
+            throw new CommandFailure("the endpoints hold different data: "
+                    + survey.divergedRevisions().entrySet().stream()
+                            .map(at -> at.getKey().authority() + " is at revision " + at.getValue())
+                            .collect(Collectors.joining(", "))
+                    + "; run e3fx doctor, or pass only one of them in --endpoints");
         }
         return survey.clusters().isEmpty()
                 ? addresses

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** The options that select a local or remote cluster, for commands that read or write v3 keys. */
 public final class TargetOptions {
@@ -51,7 +50,7 @@ public final class TargetOptions {
 
     public void validate() {
         if (TreePath.SEPARATORS.indexOf(separator) < 0) {
-            throw invalid("--separator must be one of " + TreePath.SEPARATORS);
+            throw connection.invalid("--separator must be one of " + TreePath.SEPARATORS);
         }
         connection.validate();
     }
@@ -62,9 +61,5 @@ public final class TargetOptions {
         validate();
         Target target = connection.resolve(cluster, ApiVersion.V3);
         return new Target(target.name(), target.members(), target.options().withSeparator(separator));
-    }
-
-    public ParameterException invalid(String message) {
-        return connection.invalid(message);
     }
 }

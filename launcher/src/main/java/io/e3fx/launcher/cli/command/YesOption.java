@@ -22,10 +22,8 @@ public final class YesOption {
      */
     public void confirmWipe(CommandContext context, KnownCluster known) throws CommandFailure, IOException {
         if (isRunning(known)) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "cluster '" + known.name() + "' is running: stop it with 'e3fx down " + known.name()
-                            + "' before deleting its data");
+            throw new CommandFailure("cluster '" + known.name() + "' is running: stop it with 'e3fx down "
+                    + known.name() + "' before deleting its data");
         }
         confirm(
                 context,
@@ -44,11 +42,10 @@ public final class YesOption {
         }
         if (!context.console().isTerminal()) {
             throw new CommandFailure(
-                    ExitCode.FAILED,
                     "this deletes " + what + ": pass --yes to confirm, because there is no terminal for a prompt");
         }
         if (!context.console().confirm("Delete " + what + "?")) {
-            throw new CommandFailure(ExitCode.FAILED, "cancelled, nothing was deleted");
+            throw new CommandFailure("cancelled, nothing was deleted");
         }
     }
 

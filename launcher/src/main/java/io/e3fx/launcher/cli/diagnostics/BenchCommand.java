@@ -17,6 +17,7 @@ import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.command.JsonOption;
 import io.e3fx.launcher.cli.command.OneCluster;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
@@ -30,13 +31,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code e3fx bench}: benchmarks a cluster, or compares two clusters. */
 @Command(
@@ -60,11 +57,9 @@ import picocli.CommandLine.Spec;
             "  e3fx bench --endpoints http://127.0.0.1:2379,http://127.0.0.1:22379 \\",
             "      --compare http://127.0.0.1:3379,http://127.0.0.1:4379"
         })
-public final class BenchCommand implements Callable<Integer> {
+public final class BenchCommand extends Subcommand {
     private static final String FIGURES = " %12s %8s %8s";
     private static final int MAX_CONNECTIONS = 10_000;
-
-    private final CommandContext context;
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
@@ -117,11 +112,8 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Do not prompt before putting remote members under load.")
     private boolean yes;
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     public BenchCommand(CommandContext context) {
-        this.context = context;
+        super(context);
         this.connection = new ConnectionFlags(context, ClientLimits.defaults().responseTimeout()).withoutVariables();
     }
 
@@ -168,25 +160,17 @@ public final class BenchCommand implements Callable<Integer> {
 
     private Rounds validatedRounds() {
         if (api != 2 && api != 3) {
-            throw usageError("--api must be 2 or 3");
+            throw invalid("--api must be 2 or 3");
         }
         for (Load load : loads) {
             if (!load.isSupportedBy(api())) {
-                throw usageError("workload '" + load + "' is not available for the " + api() + " API");
+                throw invalid("workload '" + load + "' is not available for the " + api() + " API");
             }
         }
         if (Arrays.stream(connections).anyMatch(n -> n < 1 || n > MAX_CONNECTIONS)) {
-            throw usageError("--connections must be between 1 and " + MAX_CONNECTIONS);
+            throw invalid("--connections must be between 1 and " + MAX_CONNECTIONS);
         }
-        try {
-            return new Rounds(rounds, time);
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
-        }
-    }
-
-    private ParameterException usageError(String message) {
-        return new ParameterException(spec.commandLine(), message);
+        return fromArguments(() -> new Rounds(rounds, time));
     }
 
     /** Prompts before putting load on a remote cluster, which may be in production use. */
@@ -197,11 +181,10 @@ public final class BenchCommand implements Callable<Integer> {
         String what = "maximum load on " + members;
         if (!context.console().isTerminal()) {
             throw new CommandFailure(
-                    ExitCode.FAILED,
                     "this puts " + what + ": pass --yes to confirm, because there is no terminal for a prompt");
         }
         if (!context.console().confirm("This puts " + what + ". Continue?")) {
-            throw new CommandFailure(ExitCode.FAILED, "cancelled, nothing was measured");
+            throw new CommandFailure("cancelled, nothing was measured");
         }
     }
 
@@ -218,7 +201,7 @@ public final class BenchCommand implements Callable<Integer> {
             var _ = OneCluster.require(api(), target.members(), target.options());
             return MeasuredCluster.find(api(), target.members(), target.options());
         } catch (EtcdException e) {
-            throw new CommandFailure(ExitCode.FAILED, CommandFailure.describe(e));
+            throw new CommandFailure(CommandFailure.describe(e));
         }
     }
 
@@ -231,7 +214,7 @@ public final class BenchCommand implements Callable<Integer> {
         List<Load> selected = List.of(loads);
         for (Load load : selected) {
             if (!clusters.stream().allMatch(cluster -> cluster.supports(load))) {
-                throw usageError("the endpoints include no follower, which is required for " + load);
+                throw invalid("the endpoints include no follower, which is required for " + load);
             }
         }
         if (selected.isEmpty()) {
@@ -270,7 +253,7 @@ public final class BenchCommand implements Callable<Integer> {
             }
         }
         if (json.isEnabled()) {
-            out.println(JsonOption.text(all.stream().map(BenchCommand::json).toList()));
+            context.printJson(all.stream().map(BenchCommand::json).toList());
         }
     }
 

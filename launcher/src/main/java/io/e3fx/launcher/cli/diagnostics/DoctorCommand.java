@@ -9,6 +9,7 @@ import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ConnectionFlags;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.JsonOption;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -20,13 +21,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code e3fx doctor}: checks the requirements of a local cluster, or the health of any cluster. */
 @Command(
@@ -50,9 +48,7 @@ import picocli.CommandLine.Spec;
             "  e3fx doctor demo --json",
             "  e3fx doctor --endpoints https://10.0.0.1:2379 --cacert ca.pem --user root"
         })
-public final class DoctorCommand implements Callable<Integer> {
-
-    private final CommandContext context;
+public final class DoctorCommand extends Subcommand {
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
@@ -78,20 +74,16 @@ public final class DoctorCommand implements Callable<Integer> {
     @Option(names = "--consistency", description = "Also compare HashKV, for which each member reads its database.")
     private boolean checksConsistency;
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     public DoctorCommand(CommandContext context) {
+        super(context);
         this.connection = new ConnectionFlags(context, Duration.ofSeconds(5));
-        this.context = context;
     }
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
         List<MachineFinding> findings = connection.endpoints().isPresent() ? examine() : checkMachine();
         if (json.isEnabled()) {
-            context.print(List.of(
-                    JsonOption.text(findings.stream().map(DoctorCommand::json).toList())));
+            context.printJson(findings.stream().map(DoctorCommand::json).toList());
         } else {
             context.print(lines(findings, context.colours()));
         }
@@ -102,7 +94,7 @@ public final class DoctorCommand implements Callable<Integer> {
     private List<MachineFinding> checkMachine() throws CommandFailure, InterruptedException {
         for (var option : spec.commandLine().getParseResult().matchedOptions()) {
             if (!List.of("--json", "--cluster").contains(option.longestName())) {
-                throw connection.invalid(option.longestName() + " requires --endpoints");
+                throw invalid(option.longestName() + " requires --endpoints");
             }
         }
         KnownCluster local = context.cluster(cluster.name());
@@ -112,14 +104,10 @@ public final class DoctorCommand implements Callable<Integer> {
 
     private List<MachineFinding> examine() throws CommandFailure, ClusterException, IOException, InterruptedException {
         if (window.toSeconds() < 5 || window.compareTo(Duration.ofHours(1)) > 0) {
-            throw connection.invalid("--window must be between 5s and 1h");
+            throw invalid("--window must be between 5s and 1h");
         }
-        Optional<Endpoint> metrics;
-        try {
-            metrics = metricsUrl.map(url -> Endpoint.parse(url.replaceFirst("(?<!/)/metrics$", "")));
-        } catch (IllegalArgumentException e) {
-            throw connection.invalid(String.valueOf(e.getMessage()));
-        }
+        Optional<Endpoint> metrics =
+                fromArguments(() -> metricsUrl.map(url -> Endpoint.parse(url.replaceFirst("(?<!/)/metrics$", ""))));
         Target target = connection.resolve(cluster.name(), ApiVersion.V3);
 
         if (context.console().isTerminal()) {

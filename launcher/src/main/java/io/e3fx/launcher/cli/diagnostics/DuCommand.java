@@ -9,6 +9,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.JsonOption;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.command.TargetOptions;
 import io.e3fx.launcher.cli.terminal.ProgressLine;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -25,7 +26,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,8 +52,7 @@ import picocli.CommandLine.Option;
             "  e3fx du backup.db --prefix /registry/ --depth 1",
             "  e3fx du --endpoints https://10.0.0.1:2379 --cacert ca.pem --user root --json"
         })
-public final class DuCommand implements Callable<Integer> {
-    private final CommandContext context;
+public final class DuCommand extends Subcommand {
 
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
@@ -84,7 +83,7 @@ public final class DuCommand implements Callable<Integer> {
     private final TargetOptions target;
 
     public DuCommand(CommandContext context) {
-        this.context = context;
+        super(context);
         this.target = new TargetOptions(context);
     }
 
@@ -103,13 +102,13 @@ public final class DuCommand implements Callable<Integer> {
                         .filter(Optional::isPresent)
                         .count()
                 > 1) {
-            throw target.invalid("specify only one of a local cluster, --endpoints and --file");
+            throw invalid("specify only one of a local cluster, --endpoints and --file");
         }
         if (depth < 0) {
-            throw target.invalid("--depth must not be negative");
+            throw invalid("--depth must not be negative");
         }
         if (top < 0 || top > Usage.MAX_RANKED_KEYS) {
-            throw target.invalid("--top must be between 0 and " + Usage.MAX_RANKED_KEYS);
+            throw invalid("--top must be between 0 and " + Usage.MAX_RANKED_KEYS);
         }
         target.validate();
     }
@@ -145,7 +144,6 @@ public final class DuCommand implements Callable<Integer> {
         } catch (EtcdException e) {
             boolean isCompacted = e.is(EtcdException.Reason.COMPACTED);
             throw new CommandFailure(
-                    ExitCode.FAILED,
                     isCompacted
                             ? "the revision was compacted during the scan: try again, with a longer --prefix, or on a"
                                     + " snapshot file"

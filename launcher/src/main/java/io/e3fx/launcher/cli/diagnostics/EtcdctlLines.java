@@ -2,7 +2,6 @@ package io.e3fx.launcher.cli.diagnostics;
 
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.launcher.cli.eject.Shell;
-import io.e3fx.os.OperatingSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,7 @@ record EtcdctlLines(Map<String, String> environment, List<String> options) {
                 .distinct()
                 .collect(Collectors.joining(",", "--endpoints=", "")));
         words.addAll(options);
-        Shell shell = Shell.detect(environment, OperatingSystem.current());
+        Shell shell = Shell.detect(environment);
         String line = shell.line(words);
         return "2".equals(environment.get("ETCDCTL_API")) ? shell.withVariable("ETCDCTL_API", "3", line) : line;
     }

@@ -7,6 +7,7 @@ import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.command.JsonOption;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cli.terminal.Table;
 import io.e3fx.launcher.cluster.ClusterSetup;
@@ -23,14 +24,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code e3fx experiment [NAME]}: runs a failure experiment, or lists the experiments. */
 @Command(
@@ -54,9 +51,7 @@ import picocli.CommandLine.Spec;
             "  e3fx experiment kill-leader",
             "  e3fx experiment -c demo lose-quorum --hold 1m --json"
         })
-public final class ExperimentCommand implements Callable<Integer> {
-
-    private final CommandContext context;
+public final class ExperimentCommand extends Subcommand {
 
     @Mixin
     private final ClusterOption cluster = new ClusterOption();
@@ -76,27 +71,21 @@ public final class ExperimentCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "One of: ${COMPLETION-CANDIDATES}.")
     private Optional<Experiment> name = Optional.empty();
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     public ExperimentCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
         if (!hold.isPositive() || hold.compareTo(Experiment.MAX_HOLD) > 0) {
-            throw new ParameterException(
-                    spec.commandLine(), "--hold must be between 1ms and " + TimeSpan.format(Experiment.MAX_HOLD));
+            throw invalid("--hold must be between 1ms and " + TimeSpan.format(Experiment.MAX_HOLD));
         }
         if (name.isEmpty()) {
             context.print(json.isEnabled() ? List.of(ExperimentJson.list()) : table());
             return ExitCode.OK;
         }
         KnownCluster known = context.existingCluster(cluster.name());
-        if (!known.readStatus().isRunning()) {
-            throw CommandFailure.notRunning(known);
-        }
+        known.readStatus().requireRunning();
         new ClusterSetup(known.folder()).requireFinished();
         StoredPassword.check(known.readStatus(), ApiVersion.V3).ifPresent(context::warn);
         if (name.get() == Experiment.WIPE_AND_REJOIN) {
@@ -110,8 +99,7 @@ public final class ExperimentCommand implements Callable<Integer> {
     private List<String> table() {
         Table table = new Table("Name", "What to expect");
         for (Experiment experiment : Experiment.values()) {
-            table.row(List.of(
-                    Table.Cell.of(experiment.toString()), Table.Cell.of(ExperimentText.expectation(experiment))));
+            table.row(experiment.toString(), ExperimentText.expectation(experiment));
         }
         return table.lines(context.colours());
     }

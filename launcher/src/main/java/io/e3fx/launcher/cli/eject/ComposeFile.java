@@ -21,7 +21,7 @@ final class ComposeFile {
     static List<String> lines(Ejection ejection) {
         List<String> lines = new ArrayList<>(
                 ejection.heading("For 'docker compose -f FILE up', on Linux: it uses the host's network."));
-        lines.add("name: " + Quoting.yaml(project(ejection.name())));
+        lines.add("name: " + Quoting.yaml(project(ejection.cluster().name())));
         lines.add("services:");
         // Omit the AOT cache. It works only with the JVM that created it, and the container has a different JVM.
         NodeRuntime runtime = ejection.runtime().withoutCache();

@@ -35,10 +35,6 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
         members = List.copyOf(members);
     }
 
-    String name() {
-        return String.valueOf(cluster.folder().getFileName());
-    }
-
     private List<String> command(MemberLayout member) {
         return NodeCommand.of(runtime, cluster, member).arguments();
     }
@@ -59,8 +55,8 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
     /** Returns the header comment, which is pure ASCII. */
     List<String> heading(String use) {
         return List.of(
-                "# The e3fx cluster '" + name() + "', run without e3fx. " + use,
-                "# It uses the same data: first stop the cluster with 'e3fx down " + name() + "'.",
+                "# The e3fx cluster '" + cluster.name() + "', run without e3fx. " + use,
+                "# It uses the same data: first stop the cluster with 'e3fx down " + cluster.name() + "'.",
                 "# It refers to e3fx and Java files: eject it again after updating either.");
     }
 
@@ -144,9 +140,9 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
         for (MemberLayout member : members) {
             lines.addAll(List.of(
                     "",
-                    "# e3fx-" + name() + "-" + member.name() + ".service",
+                    "# e3fx-" + cluster.name() + "-" + member.name() + ".service",
                     "[Unit]",
-                    "Description=" + member.name() + " of the cluster " + name(),
+                    "Description=" + member.name() + " of the cluster " + cluster.name(),
                     "",
                     "[Service]",
                     "# Java encodes file names according to the locale.",

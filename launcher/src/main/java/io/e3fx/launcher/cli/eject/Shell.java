@@ -33,6 +33,11 @@ public enum Shell {
         return environment.containsKey("PSModulePath") ? POWERSHELL : SH;
     }
 
+    /** Like {@link #detect(Map, OperatingSystem)}, on the current operating system. */
+    public static Shell detect(Map<String, String> environment) {
+        return detect(environment, OperatingSystem.current());
+    }
+
     public String set(String name, String value) {
         return switch (this) {
             case SH -> "export " + name + "=" + Quoting.sh(value);

@@ -106,7 +106,7 @@ public final class ClientFaultCommand extends FaultCommands.Timed {
         Optional<String> name = member.isPresent()
                 ? Optional.of(requireUp(known, status, member.get(), MemberRoles.Need.CONNECTED))
                 : member;
-        requireRunning(known, status);
+        status.requireRunning();
         if (kind.destroysData()) {
             String leases = lease.map(id -> "lease " + id)
                     .orElse(prefix.map(text -> "every lease with a key under " + text)

@@ -16,11 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code e3fx isolate|slow|heal}: fault injection between members. */
 public final class FaultCommands {
@@ -29,9 +26,6 @@ public final class FaultCommands {
 
     /** Injects a fault that expires. */
     abstract static class Timed extends MemberCommand {
-
-        @Spec
-        CommandSpec spec = CommandSpec.create();
 
         @Option(
                 names = "--for",
@@ -48,11 +42,7 @@ public final class FaultCommands {
             Map<String, String> given = new HashMap<>();
             options.forEach((name, value) -> value.ifPresent(text -> given.put(name, text)));
             time.ifPresent(value -> given.put("for", TimeSpan.format(value)));
-            try {
-                return CommandCodec.parse(new CommandWords(words, given), "--");
-            } catch (IllegalArgumentException e) {
-                throw new ParameterException(spec.commandLine(), e.getMessage(), e);
-            }
+            return fromArguments(() -> CommandCodec.parse(new CommandWords(words, given), "--"));
         }
     }
 

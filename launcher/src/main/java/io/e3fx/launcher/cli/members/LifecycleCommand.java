@@ -2,7 +2,6 @@ package io.e3fx.launcher.cli.members;
 
 import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
-import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.MemberNames;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -76,10 +75,7 @@ public final class LifecycleCommand extends MemberCommand {
     @Override
     void run(KnownCluster known, ClusterStatus status) throws CommandFailure, ClusterException, InterruptedException {
         List<String> names = MemberNames.resolve(
-                known,
-                status,
-                members,
-                MemberRoles.Need.of(kind.commands(members).getFirst()));
+                status, members, MemberRoles.Need.of(kind.commands(members).getFirst()));
         for (String member : names) {
             checkProcessState(known, status, member);
         }
@@ -99,7 +95,7 @@ public final class LifecycleCommand extends MemberCommand {
             throw notRunning(known, member);
         }
         if (kind == Kind.RESUME && MemberNames.require(status, member).state() instanceof ProcessState.Up) {
-            throw new CommandFailure(ExitCode.FAILED, member + " is not paused");
+            throw new CommandFailure(member + " is not paused");
         }
     }
 }

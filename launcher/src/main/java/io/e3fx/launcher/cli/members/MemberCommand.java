@@ -5,6 +5,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.MemberNames;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MemberRoles;
@@ -15,7 +16,6 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -28,18 +28,16 @@ import picocli.CommandLine.Mixin;
             "2:invalid arguments",
             "3:the cluster is not running"
         })
-abstract class MemberCommand implements Callable<Integer> {
+abstract class MemberCommand extends Subcommand {
 
     static final String MEMBER = "Member name, such as etcd2, or leader or follower.";
     static final String MEMBER_OR_ALL = "Member name, leader or follower (default: all running members).";
-
-    final CommandContext context;
 
     @Mixin
     private final ClusterOption cluster = new ClusterOption();
 
     MemberCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     /** Checks the options before the cluster is looked up. */
@@ -61,12 +59,6 @@ abstract class MemberCommand implements Callable<Integer> {
         context.console().out().println(known.execute(command, NodeRuntime.find()));
     }
 
-    static void requireRunning(KnownCluster known, ClusterStatus status) throws CommandFailure {
-        if (!status.isRunning()) {
-            throw CommandFailure.notRunning(known);
-        }
-    }
-
     /**
      * Returns the name of the member that the word means, which must be running and not paused.
      *
@@ -74,23 +66,19 @@ abstract class MemberCommand implements Callable<Integer> {
      */
     static String requireUp(KnownCluster known, ClusterStatus status, String word, MemberRoles.Need need)
             throws CommandFailure, ClusterException, InterruptedException {
-        String name = MemberNames.resolve(known, status, List.of(word), need).getFirst();
-        requireRunning(known, status);
+        String name = MemberNames.resolve(status, List.of(word), need).getFirst();
+        status.requireRunning();
         return switch (MemberNames.require(status, name).state()) {
             case ProcessState.Up _ -> name;
             case ProcessState.Paused _ ->
-                throw new CommandFailure(
-                        ExitCode.FAILED,
-                        name + " is paused: resume it with '" + ClusterName.optionCommandLine("resume", known.name())
-                                + " " + name + "'");
+                throw new CommandFailure(name + " is paused: resume it with '"
+                        + ClusterName.optionCommandLine("resume", known.name()) + " " + name + "'");
             case ProcessState.Stopped _, ProcessState.Failed _ -> throw notRunning(known, name);
         };
     }
 
     static CommandFailure notRunning(KnownCluster known, String member) {
-        return new CommandFailure(
-                ExitCode.FAILED,
-                member + " is not running: start it with '" + ClusterName.optionCommandLine("start", known.name()) + " "
-                        + member + "'");
+        return new CommandFailure(member + " is not running: start it with '"
+                + ClusterName.optionCommandLine("start", known.name()) + " " + member + "'");
     }
 }

@@ -46,9 +46,9 @@ public final class MembershipCommands {
                 throws CommandFailure, ClusterException, InterruptedException, IOException {
             String name = status.layout().isRemoved(member)
                     ? member
-                    : MemberNames.resolve(known, status, List.of(member), MemberRoles.Need.CONNECTED)
+                    : MemberNames.resolve(status, List.of(member), MemberRoles.Need.CONNECTED)
                             .getFirst();
-            requireRunning(known, status);
+            status.requireRunning();
             yes.confirm(context, "the data of member " + name);
             send(known, command.apply(name));
         }
@@ -79,7 +79,7 @@ public final class MembershipCommands {
         @Override
         void run(KnownCluster known, ClusterStatus status)
                 throws CommandFailure, ClusterException, InterruptedException {
-            requireRunning(known, status);
+            status.requireRunning();
             if (name.isPresent() && !ClusterName.isValid(name.get())) {
                 throw new CommandFailure(
                         ExitCode.USAGE,

@@ -40,6 +40,11 @@ public final class Table {
         rows.add(List.copyOf(cells));
     }
 
+    /** Adds a row without colours. */
+    public void row(String... texts) {
+        row(List.of(texts).stream().map(Cell::of).toList());
+    }
+
     /** Returns the heading line, a line of dashes, and one line per row. */
     public List<String> lines(AnsiColours colours) {
         List<Integer> widths = new ArrayList<>();

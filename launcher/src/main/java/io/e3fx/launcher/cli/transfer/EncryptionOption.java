@@ -5,7 +5,6 @@ import static io.e3fx.launcher.transfer.TransferTexts.ENGLISH;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import io.e3fx.launcher.cli.command.CommandFailure;
-import io.e3fx.launcher.cli.command.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,9 +29,9 @@ final class EncryptionOption {
             try {
                 keys = keys.and(EncryptionKeys.read(file));
             } catch (InvalidFileException e) {
-                throw new CommandFailure(ExitCode.FAILED, e.describe(ENGLISH));
+                throw new CommandFailure(e.describe(ENGLISH));
             } catch (EncryptionKeys.InvalidException e) {
-                throw new CommandFailure(ExitCode.FAILED, file + ": " + e.describe(ENGLISH));
+                throw new CommandFailure(file + ": " + e.describe(ENGLISH));
             }
         }
         return keys;

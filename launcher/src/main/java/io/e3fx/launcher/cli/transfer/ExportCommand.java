@@ -26,6 +26,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Interruption;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.command.TargetOptions;
 import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.command.YesOption;
@@ -35,7 +36,6 @@ import io.e3fx.launcher.cli.terminal.TerminalText;
 import io.e3fx.launcher.cluster.OmittedKeys;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.recovery.Backup;
-import io.e3fx.os.OperatingSystem;
 import io.e3fx.snapshot.SnapshotFile;
 import io.e3fx.snapshot.SnapshotIndex;
 import java.io.IOException;
@@ -47,13 +47,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code e3fx export}: writes the keys of one revision to a file. */
 @Command(
@@ -71,14 +68,12 @@ import picocli.CommandLine.Spec;
             "  e3fx export config.yaml --file backup.db --prefix /app",
             "  e3fx export shop.yaml --file backup.db --format kubernetes --namespace shop"
         })
-public final class ExportCommand implements Callable<Integer> {
+public final class ExportCommand extends Subcommand {
 
     private static final List<Loss> OMITTED_KEYS =
             List.of(Loss.UNREADABLE, Loss.BYTES, Loss.NAME_TAKEN, Loss.OWN_VALUE);
     private static final String FORMATS =
             "nested-json, flat-json, yaml, env, properties, csv, etcdctl, folder or kubernetes";
-
-    private final CommandContext context;
 
     @Parameters(
             index = "0",
@@ -145,13 +140,10 @@ public final class ExportCommand implements Callable<Integer> {
             description = "With --format kubernetes: the revision to read, which must not be compacted.")
     private Optional<Long> pastRevision = Optional.empty();
 
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     private EncryptionKeys encryption = EncryptionKeys.NONE;
 
     public ExportCommand(CommandContext context) {
-        this.context = context;
+        super(context);
         options = new TargetOptions(context);
     }
 
@@ -159,7 +151,7 @@ public final class ExportCommand implements Callable<Integer> {
     public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
         FileFormat wanted = wantedFormat();
         if (writesFullNames && !wanted.offersFullNames() && wanted != FileFormat.ETCDCTL) {
-            throw options.invalid("--full-names needs JSON, YAML or CSV");
+            throw invalid("--full-names needs JSON, YAML or CSV");
         }
         readKubernetesOptions(wanted);
         if (backup.isPresent()) {
@@ -178,13 +170,13 @@ public final class ExportCommand implements Callable<Integer> {
     private void readKubernetesOptions(FileFormat wanted) throws CommandFailure, IOException {
         if (wanted != FileFormat.KUBERNETES
                 && (namespace.isPresent() || !configs.files().isEmpty())) {
-            throw options.invalid("--namespace and --encryption-config need --format kubernetes");
+            throw invalid("--namespace and --encryption-config need --format kubernetes");
         }
         if (namespace.filter(String::isBlank).isPresent()) {
-            throw options.invalid("--namespace is empty; omit it to export all objects");
+            throw invalid("--namespace is empty; omit it to export all objects");
         }
         if (pastRevision.isPresent() && (wanted != FileFormat.KUBERNETES || pastRevision.get() < 1)) {
-            throw options.invalid("--revision must be positive, and needs --format kubernetes");
+            throw invalid("--revision must be positive, and needs --format kubernetes");
         }
         if (spec.findOption("--namespace").originalStringValues().size() > 1) {
             context.warn("--namespace is repeated, and only the last one counts: "
@@ -237,7 +229,7 @@ public final class ExportCommand implements Callable<Integer> {
                         file,
                         cluster.name(),
                         List.copyOf(spec.commandLine().getParseResult().matchedOptionsSet()),
-                        Shell.detect(context.environment(), OperatingSystem.current()))
+                        Shell.detect(context.environment()))
                 .steps(backup)
                 .forEach(line -> context.console().err().println(TerminalText.cell(line)));
     }
@@ -260,28 +252,18 @@ public final class ExportCommand implements Callable<Integer> {
     }
 
     private void printObjects(ObjectExport.Result result, String origin) {
-        PrintStream messages =
-                isPiped() ? context.console().err() : context.console().out();
-        int count = result.export().keyCount();
-        messages.println(String.format(
-                Locale.ROOT,
-                "Exported %,d %s of %s at revision %d to %s (kubernetes)",
-                count,
-                count == 1 ? "object" : "objects",
-                origin,
-                result.revision(),
-                isPiped() ? "standard output" : file));
+        printSummary(result.export(), "object", origin, result.revision());
+        PrintStream messages = messages();
         result.report().changes(ENGLISH).forEach(line -> messages.println(TerminalText.cell(line)));
         messages.println();
         messages.println("Next steps:");
-        String name = Shell.detect(context.environment(), OperatingSystem.current())
-                .line(List.of(isPiped() ? "FILE" : file.toString()));
+        String name = Shell.detect(context.environment()).line(List.of(isPiped() ? "FILE" : file.toString()));
         result.report().nextSteps(name, ENGLISH).forEach(line -> messages.println(TerminalText.cell(line)));
     }
 
     private void exportBackup(Path path, FileFormat wanted) throws CommandFailure, IOException, InterruptedException {
         if (cluster.name().isPresent() || options.endpoints().isPresent()) {
-            throw options.invalid("specify only one of a local cluster, --endpoints and --file");
+            throw invalid("specify only one of a local cluster, --endpoints and --file");
         }
         options.validate();
         if (!isPiped() && Backup.isChangedBy(path, file)) {
@@ -317,17 +299,7 @@ public final class ExportCommand implements Callable<Integer> {
                     : ExportAdapter.adapt(source, wanted, names, separator);
             try (Export export = avoidsLists ? adapted : ExportLists.apply(adapted)) {
                 write(export);
-                PrintStream messages =
-                        isPiped() ? context.console().err() : context.console().out();
-                messages.println(String.format(
-                        Locale.ROOT,
-                        "Exported %,d %s of %s at revision %d to %s (%s)",
-                        export.keyCount(),
-                        export.keyCount() == 1 ? "key" : "keys",
-                        origin,
-                        revision,
-                        isPiped() ? "standard output" : file,
-                        export.format().optionName()));
+                printSummary(export, "key", origin, revision);
                 if (!start.isEmpty() && !writesFullNames && export.format() != FileFormat.ETCDCTL) {
                     printImportPrefix();
                 }
@@ -343,18 +315,35 @@ public final class ExportCommand implements Callable<Integer> {
     }
 
     private void printImportPrefix() {
-        String option =
-                Shell.detect(context.environment(), OperatingSystem.current()).line(List.of("--prefix", prefix));
+        String option = Shell.detect(context.environment()).line(List.of("--prefix", prefix));
         context.console()
                 .err()
                 .println("The names are relative: to get the same keys, import with " + TerminalText.cell(option));
+    }
+
+    private void printSummary(Export export, String unit, String origin, long revision) {
+        String summary = String.format(
+                Locale.ROOT,
+                "Exported %,d %s of %s at revision %d to %s (%s)",
+                export.keyCount(),
+                export.keyCount() == 1 ? unit : unit + "s",
+                origin,
+                revision,
+                isPiped() ? "standard output" : file,
+                export.format().optionName());
+        messages().println(summary);
+    }
+
+    /** Returns the stream for messages, which must not mix with an export on standard output. */
+    private PrintStream messages() {
+        return isPiped() ? context.console().err() : context.console().out();
     }
 
     private FileFormat wantedFormat() {
         Optional<FileFormat> usual =
                 isPiped() ? Optional.of(FileFormat.ETCDCTL) : FileFormat.ofName(String.valueOf(file.getFileName()));
         Optional<FileFormat> found = format.map(FileFormat::ofOption).orElse(usual);
-        return found.orElseThrow(() -> options.invalid("unknown format: pass --format with one of " + FORMATS));
+        return found.orElseThrow(() -> invalid("unknown format: pass --format with one of " + FORMATS));
     }
 
     private boolean isPiped() {
@@ -400,13 +389,13 @@ public final class ExportCommand implements Callable<Integer> {
         try {
             export.write(context.console().checkedOut());
         } catch (IOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "the export is incomplete: " + ClusterException.reason(e));
+            throw new CommandFailure("the export is incomplete: " + ClusterException.reason(e));
         } catch (UncheckedIOException e) {
-            throw new CommandFailure(ExitCode.FAILED, "the export is incomplete: " + CommandFailure.describe(e));
+            throw new CommandFailure("the export is incomplete: " + CommandFailure.describe(e));
         }
     }
 
     private static CommandFailure failed(String reason) {
-        return new CommandFailure(ExitCode.FAILED, "nothing was exported: " + reason);
+        return new CommandFailure("nothing was exported: " + reason);
     }
 }

@@ -29,6 +29,7 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Interruption;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.command.TargetOptions;
 import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.command.YesOption;
@@ -48,7 +49,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,14 +68,13 @@ import picocli.CommandLine.Parameters;
             "  e3fx import config.yaml --prefix /app --dry-run",
             "  e3fx import keys.csv --endpoints 10.0.0.1:2379 --user root --yes"
         })
-public final class ImportCommand implements Callable<Integer> {
+public final class ImportCommand extends Subcommand {
 
     private static final int MAX_SHOWN_FAILURES = 10;
 
     /** The Kubernetes guard looks at the neighbors of one in this many keys. */
     private static final int KEYS_PER_SAMPLE = 4096;
 
-    private final CommandContext context;
     private final ProgressLine progress;
 
     @Parameters(
@@ -156,7 +155,7 @@ public final class ImportCommand implements Callable<Integer> {
     private int failedCount;
 
     public ImportCommand(CommandContext context) {
-        this.context = context;
+        super(context);
         progress = new ProgressLine(context.console());
         options = new TargetOptions(context);
     }
@@ -215,12 +214,12 @@ public final class ImportCommand implements Callable<Integer> {
     /** Also takes the names that {@code export} has for the kinds of JSON. */
     private FileFormat inputFormat(String name) {
         if (!isPiped() && Files.isDirectory(file)) {
-            throw options.invalid("--format does not apply to a folder, whose files are imported as values");
+            throw invalid("--format does not apply to a folder, whose files are imported as values");
         }
         return FileFormat.ofOption(name)
                 .or(() -> FileFormat.ofName(name))
                 .filter(found -> found != FileFormat.FOLDER && found != FileFormat.KUBERNETES)
-                .orElseThrow(() -> options.invalid("--format must be json, yaml, env, properties or csv"));
+                .orElseThrow(() -> invalid("--format must be json, yaml, env, properties or csv"));
     }
 
     private void print(String message) {
@@ -327,8 +326,7 @@ public final class ImportCommand implements Callable<Integer> {
             progress.clear();
             print(applied.doneText(ENGLISH) + (isComplete ? "" : ", as far as the cluster has confirmed"));
             if (!isComplete) {
-                throw new CommandFailure(
-                        ExitCode.FAILED, "the import is incomplete: --dry-run lists the remaining keys");
+                throw new CommandFailure("the import is incomplete: --dry-run lists the remaining keys");
             }
         }
     }
@@ -362,6 +360,6 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private static CommandFailure rejected(String reason) {
-        return new CommandFailure(ExitCode.FAILED, "nothing was imported: " + TerminalText.cell(reason));
+        return new CommandFailure("nothing was imported: " + TerminalText.cell(reason));
     }
 }

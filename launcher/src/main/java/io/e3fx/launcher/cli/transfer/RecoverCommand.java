@@ -10,6 +10,7 @@ import io.e3fx.launcher.cli.command.CommandFailure;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.command.JsonOption;
+import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cli.terminal.ProgressLine;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -27,14 +28,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code e3fx recover}: writes a snapshot from the data directory of an etcd member that does not start. */
 @Command(
@@ -57,12 +54,8 @@ import picocli.CommandLine.Spec;
             "  e3fx recover /var/lib/etcd --list --prefix /registry/configmaps/",
             "  e3fx recover etcd.tar.gz before.db --revision 4711 --base nightly.db"
         })
-public final class RecoverCommand implements Callable<Integer> {
-    private final CommandContext context;
+public final class RecoverCommand extends Subcommand {
     private final ProgressLine progress;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(index = "0", paramLabel = "DATA_DIR", description = "etcd's data directory, or an archive of it.")
     private Path source = Path.of("");
@@ -102,7 +95,7 @@ public final class RecoverCommand implements Callable<Integer> {
     private final YesOption yes = new YesOption();
 
     public RecoverCommand(CommandContext context) {
-        this.context = context;
+        super(context);
         progress = new ProgressLine(context.console());
     }
 
@@ -200,11 +193,7 @@ public final class RecoverCommand implements Callable<Integer> {
         }
     }
 
-    private ParameterException invalid(String message) {
-        return new ParameterException(spec.commandLine(), message);
-    }
-
     private CommandFailure refused(String reason) {
-        return new CommandFailure(ExitCode.FAILED, (lists ? "" : "nothing was written: ") + reason);
+        return new CommandFailure((lists ? "" : "nothing was written: ") + reason);
     }
 }

@@ -9,7 +9,6 @@ import io.e3fx.launcher.cli.command.CommandContext;
 import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cli.terminal.Table;
 import io.e3fx.launcher.recovery.RecoveryText;
-import io.e3fx.os.OperatingSystem;
 import io.e3fx.snapshot.Damage;
 import io.e3fx.snapshot.recovery.RecoveryListing;
 import io.e3fx.snapshot.recovery.RecoveryReport;
@@ -18,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What {@code e3fx recover} prints. */
 final class RecoverOutput {
@@ -29,9 +27,7 @@ final class RecoverOutput {
         ENGLISH.caveats(report).forEach(caveat -> lines.add("Warning: " + caveat));
         lines.add("");
         lines.add("Wrote " + file + ". Restore it as a new cluster of one member with:");
-        lines.add("  "
-                + Shell.detect(context.environment(), OperatingSystem.current())
-                        .line(RecoveryText.restoreCommand(report, file)));
+        lines.add("  " + Shell.detect(context.environment()).line(RecoveryText.restoreCommand(report, file)));
         lines.add("The revision bump makes watchers, such as those of Kubernetes, read everything again.");
         return lines;
     }
@@ -45,19 +41,13 @@ final class RecoverOutput {
         }
         Table table = new Table("REVISION", "KEYS", "CAUSE", "USER", "RANGE");
         for (RecoveryListing.Deletion deletion : listing.deletions()) {
-            table.row(Stream.of(
-                            deletion.revision()
-                                    + (deletion.lastRevision() > deletion.revision()
-                                            ? " to " + deletion.lastRevision()
-                                            : ""),
-                            String.valueOf(deletion.count()),
-                            ENGLISH.cause(deletion),
-                            deletion.user().isEmpty()
-                                    ? "-"
-                                    : Bytes.of(deletion.user()).toString(),
-                            ENGLISH.keys(deletion))
-                    .map(Table.Cell::of)
-                    .toList());
+            table.row(
+                    deletion.revision()
+                            + (deletion.lastRevision() > deletion.revision() ? " to " + deletion.lastRevision() : ""),
+                    String.valueOf(deletion.count()),
+                    ENGLISH.cause(deletion),
+                    deletion.user().isEmpty() ? "-" : Bytes.of(deletion.user()).toString(),
+                    ENGLISH.keys(deletion));
         }
         lines.add("");
         lines.addAll(table.lines(context.colours()));

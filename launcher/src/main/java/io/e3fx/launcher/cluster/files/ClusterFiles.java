@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -182,6 +181,11 @@ public final class ClusterFiles {
                         + state.getParent() + " with all its data");
     }
 
+    /** Like {@link #record()}, but fails if the cluster does not exist. */
+    public ClusterRecord requireRecord() throws ClusterException {
+        return record().orElseThrow(() -> new ClusterException("the cluster does not exist"));
+    }
+
     public void save(ClusterRecord cluster) throws IOException {
         String text = ClusterRecordCodec.render(cluster);
         AtomicFile.write(stateBackup, text);
@@ -204,8 +208,7 @@ public final class ClusterFiles {
             try (FileChannel channel = FileChannel.open(
                             folder.resolve("record-lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                     FileLock _ = channel.lock()) {
-                ClusterRecord next =
-                        change.apply(record().orElseThrow(() -> new ClusterException("the cluster does not exist")));
+                ClusterRecord next = change.apply(requireRecord());
                 save(next);
                 return next;
             }
@@ -248,7 +251,7 @@ public final class ClusterFiles {
 
     /** Records this process as the owner, for other processes that find the cluster locked. */
     public void saveOwner(List<Endpoint> endpoints) throws IOException {
-        String urls = endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(","));
+        String urls = Endpoint.formatList(endpoints);
         long pid = ProcessHandle.current().pid();
         boolean isApp = isOwnerApp() && ownerPid().equals(OptionalLong.of(pid));
         AtomicFile.write(owner, pid + "\n" + urls + "\n" + (isApp ? APP_LINE : ""));

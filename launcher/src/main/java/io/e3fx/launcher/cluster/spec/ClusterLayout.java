@@ -81,6 +81,11 @@ public record ClusterLayout(
                 cluster.settings());
     }
 
+    /** Returns the cluster's name, which is the name of its folder. */
+    public String name() {
+        return String.valueOf(folder.getFileName());
+    }
+
     /**
      * Returns the named member, which may have been removed.
      *
@@ -106,12 +111,12 @@ public record ClusterLayout(
 
     /** Says what the command line can do with a removed member. */
     public String removalAdvice(String name) {
-        String cluster = String.valueOf(folder.getFileName());
+
         return "%1$s was removed from the cluster: '%2$s %1$s' deletes its data, and '%3$s %1$s' adds it again"
                 .formatted(
                         name,
-                        ClusterName.optionCommandLine("remove", cluster),
-                        ClusterName.optionCommandLine("wipe", cluster));
+                        ClusterName.optionCommandLine("remove", name()),
+                        ClusterName.optionCommandLine("wipe", name()));
     }
 
     /** Returns the quorum if these members are running. An external voter counts only while it is known not to run. */

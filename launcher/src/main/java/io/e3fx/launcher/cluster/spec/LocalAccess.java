@@ -7,6 +7,7 @@ import io.e3fx.client.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -121,12 +122,23 @@ public record LocalAccess(
      * Returns the limits with longer timeouts if the cluster uses TLS. A JVM's first TLS handshake can take seconds on
      * a busy machine.
      */
-    public ClientLimits withHandshakeTimeout(ClientLimits limits) {
+    private ClientLimits withHandshakeTimeout(ClientLimits limits) {
         return security.tls()
                 ? limits.withTimeouts(
                         limits.connectTimeout().plusSeconds(3),
                         limits.responseTimeout().plusSeconds(3))
                 : limits;
+    }
+
+    /** Returns the limits of a request that checks a member. They are short, so that a check delays no command. */
+    public ClientLimits checkLimits() {
+        return withHandshakeTimeout(ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(2)));
+    }
+
+    /** Returns the limits of a request whose result is shown. A healthy local member responds within milliseconds. */
+    public ClientLimits reportLimits() {
+        return withHandshakeTimeout(
+                ClientLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofMillis(1500)));
     }
 
     public List<String> curlTlsOptions() {

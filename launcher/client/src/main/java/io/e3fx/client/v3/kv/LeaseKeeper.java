@@ -104,7 +104,7 @@ public final class LeaseKeeper {
 
         Renewal attempt() throws EtcdException, InterruptedException {
             do {
-                Endpoint member = calls.rotation().preferred();
+                Endpoint member = calls.rotation().current();
                 if (results.isEmpty() && inFlight < calls.rotation().endpoints().size()) {
                     inFlight++;
                     clock.start("lease-renewal", () -> results.add(send()));

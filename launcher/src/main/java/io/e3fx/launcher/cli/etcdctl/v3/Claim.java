@@ -109,7 +109,7 @@ final class Claim implements AutoCloseable {
 
     private V3CommandException loss() {
         lost.complete(true);
-        return new V3CommandException(V3CommandException.FAILED, lossMessage);
+        return new V3CommandException(lossMessage);
     }
 
     /** Revokes the lease, which deletes the key. A lost claim sends nothing, so that the loss is reported at once. */
@@ -136,7 +136,6 @@ final class Claim implements AutoCloseable {
     }
 
     private static V3CommandException notReleased(String problem) {
-        return new V3CommandException(
-                V3CommandException.FAILED, "the key may remain until its lease expires (" + problem + ")");
+        return new V3CommandException("the key may remain until its lease expires (" + problem + ")");
     }
 }

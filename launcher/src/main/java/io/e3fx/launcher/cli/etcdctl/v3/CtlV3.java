@@ -400,7 +400,7 @@ public final class CtlV3 {
     private static void addUnsupported(CommandLine parent, String... names) {
         for (String name : names) {
             Action rejection = _ -> {
-                throw new V3CommandException(V3CommandException.FAILED, unsupported(name));
+                throw new V3CommandException(unsupported(name));
             };
             CommandSpec spec = CommandSpec.wrapWithoutInspection(rejection).name(name);
             spec.usageMessage().hidden(true);

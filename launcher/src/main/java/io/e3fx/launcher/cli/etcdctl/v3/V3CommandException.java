@@ -18,6 +18,11 @@ final class V3CommandException extends Exception {
         this.status = status;
     }
 
+    /** Creates a failure with the status {@link #FAILED}. */
+    V3CommandException(String problem) {
+        this(FAILED, problem);
+    }
+
     static V3CommandException badArguments(String problem) {
         return new V3CommandException(BAD_ARGUMENTS, problem);
     }

@@ -145,8 +145,7 @@ final class V3KeyCommands {
         String revision =
                 arguments.positionals(1, "compaction command needs 1 argument").getFirst();
         if (!revision.matches("-?[0-9]{1,18}")) {
-            throw new V3CommandException(
-                    V3CommandException.FAILED, "strconv.ParseInt: parsing \"" + revision + "\": invalid syntax");
+            throw new V3CommandException("strconv.ParseInt: parsing \"" + revision + "\": invalid syntax");
         }
         session.send(
                 V3Method.COMPACT,

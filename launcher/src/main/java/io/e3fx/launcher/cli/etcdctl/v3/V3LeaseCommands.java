@@ -59,8 +59,7 @@ final class V3LeaseCommands {
             response =
                     session.send(V3Method.GRANT, LeaseGrantRequest.newBuilder().setTTL(Long.parseLong(ttl)));
         } catch (EtcdException e) {
-            throw new V3CommandException(
-                    V3CommandException.FAILED, "failed to grant lease (" + V3Session.problem(e) + ")");
+            throw new V3CommandException("failed to grant lease (" + V3Session.problem(e) + ")");
         }
         show(
                 session,
@@ -79,8 +78,7 @@ final class V3LeaseCommands {
                     V3Method.REVOKE, LeaseRevokeRequest.newBuilder().setID(id));
             session.output().printResult(response, "lease " + hex(id) + " revoked");
         } catch (EtcdException e) {
-            throw new V3CommandException(
-                    V3CommandException.FAILED, "failed to revoke lease (" + V3Session.problem(e) + ")");
+            throw new V3CommandException("failed to revoke lease (" + V3Session.problem(e) + ")");
         }
     }
 

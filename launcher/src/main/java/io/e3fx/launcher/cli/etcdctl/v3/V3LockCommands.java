@@ -65,7 +65,7 @@ final class V3LockCommands {
         try {
             return claim.acquire(line, value);
         } catch (InterruptedException _) {
-            throw new V3CommandException(V3CommandException.FAILED, "context canceled");
+            throw new V3CommandException("context canceled");
         }
     }
 

@@ -74,7 +74,7 @@ final class V3MaintenanceCommands {
             }
         }
         if (hasFailed) {
-            throw new V3CommandException(V3CommandException.FAILED, "");
+            throw new V3CommandException("");
         }
     }
 }

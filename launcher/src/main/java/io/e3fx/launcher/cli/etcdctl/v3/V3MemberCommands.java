@@ -344,7 +344,7 @@ final class V3MemberCommands {
             }
         }
         if (!all.stream().allMatch(one -> one.isTrue("health"))) {
-            throw new V3CommandException(V3CommandException.FAILED, "unhealthy cluster");
+            throw new V3CommandException("unhealthy cluster");
         }
     }
 
@@ -436,7 +436,7 @@ final class V3MemberCommands {
             case JSON -> output.json(all.stream().map(EndpointStatus::toJson).toList());
         }
         if (all.size() < endpoints.size()) {
-            throw new V3CommandException(V3CommandException.FAILED, "");
+            throw new V3CommandException("");
         }
     }
 

@@ -77,7 +77,6 @@ final class V3Session implements AutoCloseable {
     void requireTerminal(String command) throws V3CommandException {
         if (embeddedConnection.isPresent()) {
             throw new V3CommandException(
-                    V3CommandException.FAILED,
                     command + " does not run in the app; run 'e3fx etcdctl " + command + "' in a terminal");
         }
     }

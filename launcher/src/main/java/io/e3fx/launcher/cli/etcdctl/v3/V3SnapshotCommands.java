@@ -96,7 +96,7 @@ final class V3SnapshotCommands {
                     .ifPresent(text -> session.console().err().println("Warning: " + text));
         } catch (IOException e) {
             String call = e instanceof NoSuchFileException ? "stat " : "";
-            throw new V3CommandException(V3CommandException.FAILED, call + path + ": " + reason(e));
+            throw new V3CommandException(call + path + ": " + reason(e));
         }
         V3Output output = session.output();
         switch (output.format()) {

@@ -26,24 +26,20 @@ public record Output(Console console, String format) {
     }
 
     public void printNode(Reply<V2Node> reply) {
-        printResponse(reply.map(node -> new V2Response(Action.GET, node, Optional.empty())));
-    }
-
-    public void printChange(Reply<V2Response> reply) {
-        printResponse(reply);
+        printChange(reply.map(node -> new V2Response(Action.GET, node, Optional.empty())));
     }
 
     /** Prints a change. The simple format omits changes to directories. */
     public void printKeyChange(Reply<V2Response> reply) {
         if (!isSimple() || !reply.value().node().isDirectory()) {
-            printResponse(reply);
+            printChange(reply);
         }
     }
 
     /** Prints the response to a directory write. The simple format prints nothing for it. */
     public void printDirectoryChange(Reply<V2Response> reply) {
         if (!isSimple()) {
-            printResponse(reply);
+            printChange(reply);
         }
     }
 
@@ -86,7 +82,7 @@ public record Output(Console console, String format) {
         return node.value().map(Bytes::text).orElse("");
     }
 
-    private void printResponse(Reply<V2Response> reply) {
+    public void printChange(Reply<V2Response> reply) {
         switch (format) {
             case SIMPLE -> printSimple(reply.value());
             case "extended" -> printExtended(reply);

@@ -1,5 +1,6 @@
 package io.e3fx.app;
 
+import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,7 +10,7 @@ import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.auth.Accounts;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.testkit.MemberFlags;
 import io.e3fx.testkit.SentRequest;
@@ -65,7 +66,7 @@ class ConnectionAddressTest extends KitWindow {
         driver.advance(Duration.ofSeconds(5));
         RawRequests raw = FxExtension.onFx(
                 () -> driver.workspace().cluster().session().rawRequests().orElseThrow());
-        assertThatThrownBy(() -> raw.run(RawRequest.of("DELETE", "/v2/keys/limit")))
+        assertThatThrownBy(() -> raw.run(Request.of(Method.DELETE, "/v2/keys/limit")))
                 .hasMessageContaining("cluster ID mismatch");
         driver.choose(AppCommand.OTHER_API);
         expectBlocked(production);

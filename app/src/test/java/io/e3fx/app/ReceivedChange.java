@@ -5,7 +5,6 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.http.Request;
 import io.e3fx.messages.DefragmentRequest;
 import io.e3fx.testkit.SentRequest;
@@ -67,7 +66,7 @@ final class ReceivedChange {
     }
 
     private void addV2(SentRequest write) {
-        RawRequest request = RawRequest.parse(write.method(), write.target(), Optional.of(write.body()));
+        Request request = Request.parse(write.method(), write.target(), Optional.of(write.body()));
         keys.add(request.path().replaceFirst("^/v2/keys", ""));
         if (request.body().orElseThrow() instanceof Request.Body.Form(var form)) {
             secrets.add(form.getOrDefault("value", ""));

@@ -10,7 +10,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.http.RawReply;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.v3.rpc.GatewayCall;
@@ -63,9 +63,9 @@ final class RequestLogLine {
         if (ready.request() instanceof ApiRequest.V3(GatewayCall call)) {
             return describe(new Executed(call, GatewayCall.operations(call.message())), true);
         }
-        RawRequest raw = ready.request().raw();
+        Request raw = ready.request().raw();
         String grants = ready.request() instanceof ApiRequest.V2Auth ? v2Grants(raw) : "";
-        return join(Stream.of(raw.method(), raw.path(), grants), " ");
+        return join(Stream.of(raw.method().name(), raw.path(), grants), " ");
     }
 
     /** Notes the response to one of the requests of an etcdctl command. */
@@ -177,7 +177,7 @@ final class RequestLogLine {
         return field == null ? Bytes.EMPTY : Bytes.of(((ByteString) request.getField(field)).toByteArray());
     }
 
-    private static String v2Grants(RawRequest raw) {
+    private static String v2Grants(Request raw) {
         try {
             var fields = new LinkedHashMap<>(
                     JsonObject.parse(raw.bodyText().orElse("")).fields());

@@ -14,7 +14,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.http.RawReply;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.transport.Endpoint;
@@ -98,7 +98,7 @@ final class RequestRunViewModel implements AutoCloseable {
         }
     }
 
-    void replay(RawRequest request) {
+    void replay(Request request) {
         plan.set(planner.ofReplay(request));
     }
 
@@ -108,7 +108,7 @@ final class RequestRunViewModel implements AutoCloseable {
             if (!(now instanceof RunPlan.Ready ready)) {
                 return "";
             }
-            RawRequest raw = Secrets.masked(ready.request().raw());
+            Request raw = Secrets.masked(ready.request().raw());
             return RunPlanner.shorten(raw.method() + " " + raw.target()
                     + raw.bodyText().map(body -> "\n" + body).orElse(""));
         });

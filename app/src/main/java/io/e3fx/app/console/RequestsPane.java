@@ -11,7 +11,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.WrappingRow;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.transport.Exchange;
 import io.e3fx.icons.Icon;
 import java.time.ZoneId;
@@ -42,12 +42,12 @@ final class RequestsPane extends BorderPane {
      *
      * @param run replays the given request, or prompts for a command if its argument is empty
      */
-    RequestsPane(Page page, RequestsViewModel model, Consumer<Optional<RawRequest>> run) {
+    RequestsPane(Page page, RequestsViewModel model, Consumer<Optional<Request>> run) {
         this.page = page;
         ui = page.controls("requests");
         table = ui.<LoggedRequest>table("table", "title")
                 .column("time", 125, sent -> TIME.format(sent.at()))
-                .column("method", 95, sent -> sent.request().method())
+                .column("method", 95, sent -> sent.request().method().name())
                 .column("target", 420, LoggedRequest::target)
                 .atLeast(390)
                 .column("status", 190, this::status)

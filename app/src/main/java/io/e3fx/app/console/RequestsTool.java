@@ -9,7 +9,7 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.requests.RawRequests;
 import io.e3fx.app.session.requests.RequestSender;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.undo.JournaledKeys;
@@ -55,7 +55,7 @@ public final class RequestsTool implements Tool {
         commands.on(RUN, () -> run(Optional.empty()));
     }
 
-    private void run(Optional<RawRequest> replayed) {
+    private void run(Optional<Request> replayed) {
         RequestRunViewModel model = new RequestRunViewModel(page, sender, members, RequestRunDialog.confirmation(page));
         replayed.ifPresent(model::replay);
         new RequestRunDialog(page, model, history, replayed.isPresent()).show();

@@ -98,7 +98,7 @@ public final class RequestsViewModel {
     private String text(LoggedRequest request) {
         return String.join(
                         " ",
-                        request.request().method(),
+                        request.request().method().name(),
                         request.request().path(),
                         request.target(),
                         request.request().bodyText().orElse(""),

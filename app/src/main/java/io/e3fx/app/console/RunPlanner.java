@@ -10,7 +10,7 @@ import io.e3fx.app.session.requests.CommandCalls;
 import io.e3fx.app.session.requests.RequestSender;
 import io.e3fx.app.session.requests.Secrets;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.keyspace.request.ApiRequest;
@@ -66,7 +66,7 @@ record RunPlanner(Texts texts, RequestSender sender, Supplier<TabAddresses> addr
     /** Finds a password outside the command itself, such as in a variable or a wrapper. */
     private static final Pattern SECRET = Pattern.compile("(?i)sshpass|--token|(pass(word|wd)?|pwd?|ETCDCTL_USER) *=");
 
-    RunPlan ofReplay(RawRequest logged) {
+    RunPlan ofReplay(Request logged) {
         ApiRequest request = ApiRequest.of(logged);
         boolean isRead = RequestEffect.of(request) == RequestEffect.READ;
         return raw(request, Optional.empty(), isRead ? List.of() : List.of(text("replay.write")), false);
@@ -108,7 +108,7 @@ record RunPlanner(Texts texts, RequestSender sender, Supplier<TabAddresses> addr
     private RunPlan curl(PastedCommand command, boolean hasSecret) throws UnsupportedSyntaxException {
         return switch (CurlParser.parse(command)) {
             case CurlParser.Result.Invalid(var reason, var what) -> rejected("wrong." + reason, shorten(what));
-            case CurlParser.Result.Parsed(RawRequest raw, String host, Set<CurlParser.Note> ignored) -> {
+            case CurlParser.Result.Parsed(Request raw, String host, Set<CurlParser.Note> ignored) -> {
                 List<String> notes = new ArrayList<>(List.of(text("note.ADDRESS", host)));
                 ignored.stream().sorted().forEach(note -> notes.add(text("note." + note)));
                 yield raw(
@@ -121,7 +121,7 @@ record RunPlanner(Texts texts, RequestSender sender, Supplier<TabAddresses> addr
     }
 
     private RunPlan raw(ApiRequest request, Optional<String> elsewhere, List<String> remarks, boolean hasLogin) {
-        RawRequest raw = request.raw();
+        Request raw = request.raw();
         if (RequestEffect.of(request) == RequestEffect.MEMBER_OPERATION) {
             return rejected("clusterPage", raw.path());
         }
@@ -134,7 +134,7 @@ record RunPlanner(Texts texts, RequestSender sender, Supplier<TabAddresses> addr
         }
         String summary = shorten(raw.method() + " " + raw.path());
         return new RunPlan.Ready(
-                request, Optional.empty(), raw.method(), summary, elsewhere, notes, hasLogin || hasPassword(request));
+                request, Optional.empty(), raw.method().name(), summary, elsewhere, notes, hasLogin || hasPassword(request));
     }
 
     private RunPlan etcdctl(PastedCommand pasted, boolean hasSecret) throws UnsupportedSyntaxException {
@@ -219,7 +219,7 @@ record RunPlanner(Texts texts, RequestSender sender, Supplier<TabAddresses> addr
     }
 
     private static boolean hasPassword(ApiRequest request) {
-        RawRequest raw = request.raw();
+        Request raw = request.raw();
         return !Secrets.masked(raw).equals(raw);
     }
 

@@ -4,7 +4,7 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -20,7 +20,7 @@ public record ApiRequests(ApiVersion api) {
         return new ApiRequests(access.api());
     }
 
-    public RawRequest read(TreePath key) {
+    public Request read(TreePath key) {
         return switch (api) {
             case V2 -> KeyRequests.read(key);
             case V3 -> KeyCalls.read(key.key());
@@ -28,7 +28,7 @@ public record ApiRequests(ApiVersion api) {
     }
 
     /** Returns the request that reads the contents of a directory. */
-    public RawRequest readBelow(TreePath directory) {
+    public Request readBelow(TreePath directory) {
         return switch (api) {
             case V2 -> KeyRequests.read(directory);
             case V3 -> KeyCalls.read(directory.range());
@@ -36,7 +36,7 @@ public record ApiRequests(ApiVersion api) {
     }
 
     /** Returns the request that watches one key. */
-    public RawRequest watch(TreePath key) {
+    public Request watch(TreePath key) {
         return switch (api) {
             case V2 -> KeyRequests.watch(key);
             case V3 -> KeyCalls.watch(key.key());
@@ -44,7 +44,7 @@ public record ApiRequests(ApiVersion api) {
     }
 
     /** Returns the request that watches everything below a directory. */
-    public RawRequest watchBelow(TreePath directory) {
+    public Request watchBelow(TreePath directory) {
         return switch (api) {
             case V2 -> KeyRequests.watch(directory);
             case V3 -> KeyCalls.watch(directory.range());
@@ -52,7 +52,7 @@ public record ApiRequests(ApiVersion api) {
     }
 
     /** Returns the request that writes a key if it has not changed since it was read, keeping its TTL. */
-    public Optional<RawRequest> save(KeyNode node, Bytes value) {
+    public Optional<Request> save(KeyNode node, Bytes value) {
         return switch (api) {
             case V2 -> Optional.of(KeyRequests.save(node, value));
             case V3 ->
@@ -65,7 +65,7 @@ public record ApiRequests(ApiVersion api) {
     }
 
     /** Returns the request for a write; empty if the API cannot express the write as a single request. */
-    public Optional<RawRequest> of(Write write) {
+    public Optional<Request> of(Write write) {
         return switch (api) {
             case V2 -> Optional.of(KeyRequests.of(write));
             case V3 -> KeyCalls.of(write);

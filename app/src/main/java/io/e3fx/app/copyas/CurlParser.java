@@ -2,7 +2,6 @@ package io.e3fx.app.copyas;
 
 import io.e3fx.app.paste.PastedCommand;
 import io.e3fx.app.paste.UnsupportedSyntaxException;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.http.Request;
 import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
@@ -28,7 +27,7 @@ public final class CurlParser {
          * @param host the host and port in the command's URL
          * @param notes the parts of the command that are ignored
          */
-        record Parsed(RawRequest request, String host, Set<Note> notes) implements Result {}
+        record Parsed(Request request, String host, Set<Note> notes) implements Result {}
 
         /**
          * A command that cannot be sent.
@@ -270,11 +269,10 @@ public final class CurlParser {
         boolean hasBody = !data.isEmpty() && !goesIntoUrl;
         String defaultMethod = isHead ? "HEAD" : hasBody ? "POST" : "GET";
         try {
-            RawRequest request = RawRequest.parse(
+            Request request = Request.parse(
                     method.orElse(defaultMethod), target, hasBody && !isJson ? Optional.of(body) : Optional.empty());
             if (hasBody && isJson) {
-                request = new RawRequest(
-                        request.method(), request.path(), request.query(), Optional.of(new Request.Body.Json(body)));
+                request = request.json(body);
             }
             List<String> path = request.segments();
             if (path.isEmpty() || !(API_ROOTS.contains(path.getFirst()) || GatewayCall.isGatewayPath(path))) {

@@ -1,6 +1,6 @@
 package io.e3fx.app.copyas;
 
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.http.Request;
 import io.e3fx.json.JsonObject;
 import java.io.IOException;
@@ -27,8 +27,8 @@ public final class EtcdctlCommand {
     private EtcdctlCommand() {}
 
     /** Returns the command, options and arguments; empty if etcdctl has no equivalent. */
-    static Optional<List<String>> of(RawRequest request) {
-        if (request.path().equals("/v2/members") && request.method().equals("GET")) {
+    static Optional<List<String>> of(Request request) {
+        if (request.path().equals("/v2/members") && request.method() == Method.GET) {
             return Optional.of(List.of("member", "list"));
         }
         if (request.path().startsWith(ACCOUNTS)) {
@@ -44,19 +44,19 @@ public final class EtcdctlCommand {
                         ? fields.parameters()
                         : Map.of();
         return switch (request.method()) {
-            case "GET" -> Optional.of(read(request.query(), key));
-            case "PUT" -> put(request.query(), form, key);
-            case "POST" -> Optional.of(inOrder(form, key));
-            case "DELETE" -> Optional.of(remove(request.query(), key));
-            default -> Optional.empty();
+            case GET -> Optional.of(read(request.query(), key));
+            case PUT -> put(request.query(), form, key);
+            case POST -> Optional.of(inOrder(form, key));
+            case DELETE -> Optional.of(remove(request.query(), key));
+case HEAD -> Optional.empty();
         };
     }
 
     /** Translates user, role and auth requests. etcdctl prompts for new passwords itself. */
-    private static Optional<List<String>> accounts(RawRequest request) {
+    private static Optional<List<String>> accounts(Request request) {
         String[] parts = request.path().substring(ACCOUNTS.length()).split("/", 2);
-        boolean isRead = request.method().equals("GET");
-        boolean isRemoval = request.method().equals("DELETE");
+        boolean isRead = request.method() == Method.GET;
+        boolean isRemoval = request.method() == Method.DELETE;
         if (parts[0].equals("enable")) {
             return Optional.of(List.of("auth", isRemoval ? "disable" : "enable"))
                     .filter(_ -> !isRead);

@@ -3,7 +3,7 @@ package io.e3fx.app.copyas;
 import static io.e3fx.app.copyas.EtcdctlCommand.addIf;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.eject.Quoting;
@@ -35,7 +35,7 @@ public record EtcdctlV3Command(List<String> words, List<String> input) {
     private static final String LEASE_MARK = "\u0001";
 
     /** Translates a request; empty if etcdctl has no equivalent. */
-    static Optional<EtcdctlV3Command> of(RawRequest request) {
+    static Optional<EtcdctlV3Command> of(Request request) {
         try {
             JsonObject body = JsonObject.parse(request.bodyText().orElse("{}"));
             return switch (request.path()) {

@@ -4,7 +4,7 @@ import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.TreePath;
@@ -50,7 +50,7 @@ public enum QuickStartCommands {
     public List<String> lines(RequestText member) {
         ApiRequests requests = new ApiRequests(api);
         TreePath key = TreePath.of(api == ApiVersion.V2 ? "/hello" : "hello");
-        RawRequest put =
+        Request put =
                 requests.of(Write.put(key.key(), Bytes.of("world"), Ttl.NONE)).orElseThrow();
         return Stream.of(put, requests.read(key))
                 .map(request -> member.line(program, request).orElseThrow())

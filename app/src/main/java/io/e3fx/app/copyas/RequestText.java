@@ -4,7 +4,6 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.requests.Secrets;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.client.Credentials;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.http.Request;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
@@ -79,7 +78,7 @@ public record RequestText(
     }
 
     /** Formats the request for the program; empty if the program has no equivalent command. */
-    public Optional<String> line(Program program, RawRequest request) {
+    public Optional<String> line(Program program, Request request) {
         return switch (program) {
             case CURL -> Optional.of(curl(request));
             case ETCDCTL -> etcdctl(request);
@@ -87,12 +86,12 @@ public record RequestText(
         };
     }
 
-    public String curl(RawRequest request) {
+    public String curl(Request request) {
         return forTargetShell(curlCommand(request));
     }
 
-    private String curlCommand(RawRequest plain) {
-        RawRequest request = Secrets.masked(plain);
+    private String curlCommand(Request plain) {
+        Request request = Secrets.masked(plain);
         List<String> words = new ArrayList<>(List.of("curl", "-L"));
         String origin = serverName()
                 .map(name ->
@@ -103,8 +102,8 @@ public record RequestText(
             words.add("-N");
         }
         switch (request.method()) {
-            case "GET" -> {}
-            case "HEAD" -> words.add("-I");
+            case GET -> {}
+            case HEAD -> words.add("-I");
             default -> words.add("-X" + request.method());
         }
         request.body().ifPresent(body -> {
@@ -136,12 +135,12 @@ public record RequestText(
         return Shell.SH.line(words);
     }
 
-    public String httpie(RawRequest request) {
+    public String httpie(Request request) {
         return forTargetShell(httpieLine(request));
     }
 
-    private String httpieLine(RawRequest plain) {
-        RawRequest request = Secrets.masked(plain);
+    private String httpieLine(Request plain) {
+        Request request = Secrets.masked(plain);
         List<String> words = new ArrayList<>(List.of("http"));
         boolean isV3 = isV3(request);
         user.filter(_ -> !isV3 && passwordFile.isEmpty()).ifPresent(name -> words.addAll(List.of("-a", name)));
@@ -166,7 +165,7 @@ public record RequestText(
                 case Request.Body.Json json -> words.addAll(List.of("--raw", json.text()));
             }
         }
-        words.add(request.method());
+        words.add(request.method().name());
         words.add(url(request));
         words.addAll(items);
         return isV3
@@ -181,11 +180,11 @@ public record RequestText(
     }
 
     /** Formats the request for etcdctl in the request's API version; empty if there is no equivalent command. */
-    public Optional<String> etcdctl(RawRequest request) {
+    public Optional<String> etcdctl(Request request) {
         return etcdctlLine(request).map(this::forTargetShell);
     }
 
-    private Optional<String> etcdctlLine(RawRequest request) {
+    private Optional<String> etcdctlLine(Request request) {
         if (isV3(request)) {
             // etcd's own etcdctl has no option for the server name.
             List<String> words =
@@ -223,15 +222,15 @@ public record RequestText(
                 .orElseGet(() -> NativeSyntax.of(posix, os));
     }
 
-    private String url(RawRequest request) {
+    private String url(Request request) {
         return endpoint + request.target();
     }
 
-    private static boolean isV3(RawRequest request) {
+    private static boolean isV3(Request request) {
         return request.path().startsWith("/v3/");
     }
 
-    private ShellSteps steps(RawRequest request) {
+    private ShellSteps steps(Request request) {
         return new ShellSteps(request, user, passwordFile);
     }
 

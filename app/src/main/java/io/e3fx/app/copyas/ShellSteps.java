@@ -1,6 +1,6 @@
 package io.e3fx.app.copyas;
 
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cli.eject.Quoting;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * @param user empty for anonymous requests
  * @param passwordFile the file with the user's password; empty to prompt
  */
-public record ShellSteps(RawRequest request, Optional<String> user, Optional<Path> passwordFile) {
+public record ShellSteps(Request request, Optional<String> user, Optional<Path> passwordFile) {
 
     private static final Pattern NEW_LEASE = Pattern.compile("\"lease\":\"-([0-9]+)\"");
 

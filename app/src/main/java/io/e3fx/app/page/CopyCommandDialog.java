@@ -7,7 +7,7 @@ import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.FormArea;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.List;
@@ -42,11 +42,11 @@ final class CopyCommandDialog {
     }
 
     /** Offers the given operations, which include a read. One that the API has no request for is empty. */
-    void show(TreePath path, Map<Operation, Optional<RawRequest>> requests) {
+    void show(TreePath path, Map<Operation, Optional<Request>> requests) {
         page.cluster().withRequestText(text -> show(path, requests, text));
     }
 
-    private void show(TreePath path, Map<Operation, Optional<RawRequest>> requests, RequestText text) {
+    private void show(TreePath path, Map<Operation, Optional<Request>> requests, RequestText text) {
         Controls ui = page.controls("copyCommand");
         ComboBox<Program> program = ui.choice("program", List.of(Program.ETCDCTL, Program.CURL, Program.HTTPIE));
         ComboBox<Operation> operation = ui.choice("operation", List.copyOf(requests.keySet()));
@@ -60,7 +60,7 @@ final class CopyCommandDialog {
                 .add(ui.named("line", preview, "code"));
         ObjectProperty<Optional<String>> line = new SimpleObjectProperty<>(Optional.empty());
         Runnable update = () -> {
-            Optional<RawRequest> request = requests.getOrDefault(operation.getValue(), Optional.empty());
+            Optional<Request> request = requests.getOrDefault(operation.getValue(), Optional.empty());
             line.set(request.flatMap(one -> text.line(program.getValue(), one)));
             String whyNot = page.text(request.isEmpty() ? "copied.line.noRequest" : "copied.line.none");
             preview.setText(Texts.truncated(line.get().orElse(whyNot), MAX_SHOWN_CHARACTERS));

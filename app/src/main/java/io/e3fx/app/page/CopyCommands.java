@@ -13,7 +13,7 @@ import io.e3fx.app.page.AppCommand.Place;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CopyCommandDialog.Operation;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -99,7 +99,7 @@ public record CopyCommands(Page page) {
     }
 
     private void askForCommand(CopyCommandDialog dialog, TreePath path) {
-        Map<Operation, Optional<RawRequest>> offered = new EnumMap<>(Operation.class);
+        Map<Operation, Optional<Request>> offered = new EnumMap<>(Operation.class);
         offered.put(Operation.READ, Optional.of(read(path)));
         offered.put(
                 Operation.WATCH,
@@ -122,7 +122,7 @@ public record CopyCommands(Page page) {
         });
     }
 
-    private RawRequest read(TreePath path) {
+    private Request read(TreePath path) {
         return page.cluster().isDirectory(path)
                 ? requests().readBelow(path)
                 : requests().read(path);
@@ -175,7 +175,7 @@ public record CopyCommands(Page page) {
                         () -> page.host().warn(page.text("copied.line.noRequest")));
     }
 
-    private void copyAs(RawRequest request, Program program) {
+    private void copyAs(Request request, Program program) {
         page.cluster()
                 .withRequestText(text -> text.line(program, request)
                         .ifPresentOrElse(

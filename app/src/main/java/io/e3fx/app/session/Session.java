@@ -35,7 +35,7 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.http.RawReply;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.members.AddressSurveyor;
@@ -310,7 +310,7 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     @Override
-    public RawReply run(RawRequest request) throws EtcdException {
+    public RawReply run(Request request) throws EtcdException {
         try {
             if (!request.isRead() && client instanceof V3Client) {
                 rejectOtherCluster();

@@ -1,8 +1,9 @@
 package io.e3fx.app.v2;
 
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -21,12 +22,12 @@ public final class KeyRequests {
 
     private KeyRequests() {}
 
-    public static RawRequest read(TreePath key) {
-        return RawRequest.ofKey("GET", key.bytes().text());
+    public static Request read(TreePath key) {
+        return Request.ofKey(Method.GET, key.bytes().text());
     }
 
     /** Returns the request that waits for the next change at or below a key. */
-    public static RawRequest watch(TreePath key) {
+    public static Request watch(TreePath key) {
         return read(key).query("wait", TRUE).query("recursive", TRUE);
     }
 
@@ -34,17 +35,17 @@ public final class KeyRequests {
      * Returns a request that writes a key only if it is unchanged since it was read. The request repeats the TTL that
      * was read, because a v2 compare-and-swap without a TTL would make the key permanent.
      */
-    public static RawRequest save(KeyNode node, Bytes value) {
+    public static Request save(KeyNode node, Bytes value) {
         Ttl ttl = node.sameTtl();
         return of(new Write.Put(node.path().key(), value, ttl, Guard.modRevision(node.modRevision())));
     }
 
-    public static RawRequest of(Write write) {
+    public static Request of(Write write) {
         return switch (write) {
             case Write.Put w -> guarded(put(w.key(), w.value(), w.ttl()), w.guard());
             case CreateInOrder w ->
                 withTtl(
-                        RawRequest.ofKey("POST", w.key().bytes().text())
+                        Request.ofKey(Method.POST, w.key().bytes().text())
                                 .form(VALUE, w.value().text()),
                         w.ttl());
             case Write.SetTtl w -> refresh(w);
@@ -55,44 +56,44 @@ public final class KeyRequests {
         };
     }
 
-    private static RawRequest put(Key key, Bytes value, Ttl ttl) {
-        return withTtl(RawRequest.ofKey("PUT", key.bytes().text()).form(VALUE, value.text()), ttl);
+    private static Request put(Key key, Bytes value, Ttl ttl) {
+        return withTtl(Request.ofKey(Method.PUT, key.bytes().text()).form(VALUE, value.text()), ttl);
     }
 
-    private static RawRequest directory(Key key, Ttl ttl) {
-        return withTtl(RawRequest.ofKey("PUT", key.bytes().text()).form("dir", TRUE), ttl);
+    private static Request directory(Key key, Ttl ttl) {
+        return withTtl(Request.ofKey(Method.PUT, key.bytes().text()).form("dir", TRUE), ttl);
     }
 
-    private static RawRequest delete(Key key) {
-        return RawRequest.ofKey("DELETE", key.bytes().text());
+    private static Request delete(Key key) {
+        return Request.ofKey(Method.DELETE, key.bytes().text());
     }
 
-    private static RawRequest refresh(Write.SetTtl refresh) {
-        RawRequest request = withTtl(
-                RawRequest.ofKey("PUT", refresh.key().bytes().text())
+    private static Request refresh(Write.SetTtl refresh) {
+        Request request = withTtl(
+                Request.ofKey(Method.PUT, refresh.key().bytes().text())
                         .query(PREV_EXIST, TRUE)
                         .form("refresh", TRUE),
                 refresh.ttl());
         return conditional(request, refresh.guard());
     }
 
-    private static RawRequest guarded(RawRequest put, Guard guard) {
+    private static Request guarded(Request put, Guard guard) {
         if (guard.equals(Guard.ABSENT)) {
             return put.query(PREV_EXIST, FALSE);
         }
         return guard.equals(Guard.PRESENT) ? put.query(PREV_EXIST, TRUE) : conditional(put, guard);
     }
 
-    private static RawRequest conditional(RawRequest request, Guard guard) {
+    private static Request conditional(Request request, Guard guard) {
         if (!(guard instanceof Guard.Matches(var modRevision, var value))) {
             return request;
         }
-        RawRequest first =
+        Request first =
                 modRevision.isPresent() ? request.query("prevIndex", Long.toString(modRevision.getAsLong())) : request;
         return value.isPresent() ? first.query("prevValue", value.get().text()) : first;
     }
 
-    private static RawRequest withTtl(RawRequest request, Ttl ttl) {
+    private static Request withTtl(Request request, Ttl ttl) {
         return ttl.toSeconds()
                 .map(time -> request.form("ttl", Long.toString(time.seconds())))
                 .orElse(request);

@@ -1,5 +1,6 @@
 package io.e3fx.app.connect;
 
+import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,7 +14,7 @@ import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.json.JsonObject;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import java.nio.file.Files;
@@ -87,7 +88,7 @@ class SshConnectionTest {
     void copiedCommandsSayWhereToRunThem() throws Exception {
         ConnectionSettings access = form("me@bastion").access(tunnels);
         RequestText text = RequestText.to(access, access.endpoints().getFirst());
-        RawRequest request = RawRequest.of("GET", "/v2/keys/a");
+        Request request = Request.of(Method.GET, "/v2/keys/a");
 
         for (RequestText.Program program : RequestText.Program.values()) {
             assertThat(text.line(program, request).orElseThrow()).startsWith("# Run on the SSH host me@bastion\n");

@@ -1,9 +1,10 @@
 package io.e3fx.app.console;
 
+import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.requests.LoggedRequest;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Exchange;
 import java.time.Duration;
@@ -74,14 +75,14 @@ class RequestsViewModelTest {
     }
 
     private static LoggedRequest action(int second, String key) {
-        return request(LoggedRequest.Origin.ACTION, second, RawRequest.ofKey("GET", key));
+        return request(LoggedRequest.Origin.ACTION, second, Request.ofKey(Method.GET, key));
     }
 
     private static LoggedRequest poll(int second) {
-        return request(LoggedRequest.Origin.POLL, second, RawRequest.of("GET", "/v2/stats/self"));
+        return request(LoggedRequest.Origin.POLL, second, Request.of(Method.GET, "/v2/stats/self"));
     }
 
-    private static LoggedRequest request(LoggedRequest.Origin origin, int second, RawRequest request) {
+    private static LoggedRequest request(LoggedRequest.Origin origin, int second, Request request) {
         return new LoggedRequest(
                 Instant.ofEpochSecond(second),
                 origin,

@@ -1,5 +1,6 @@
 package io.e3fx.app.copyas;
 
+import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
@@ -11,7 +12,6 @@ import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
@@ -32,23 +32,23 @@ class CurlParserTest {
     @Test
     void parsesExamplesFromManual() {
         assertThat(request("curl http://127.0.0.1:2379/v2/keys/message -XPUT -d value=\"Hello" + " world\""))
-                .isEqualTo(RawRequest.ofKey("PUT", "/message").form("value", "Hello world"));
+                .isEqualTo(Request.ofKey(Method.PUT, "/message").form("value", "Hello world"));
         assertThat(request("curl 'http://127.0.0.1:2379/v2/keys/foo?wait=true&waitIndex=7'"))
-                .isEqualTo(RawRequest.ofKey("GET", "/foo").query("wait", "true").query("waitIndex", "7"));
+                .isEqualTo(Request.ofKey(Method.GET, "/foo").query("wait", "true").query("waitIndex", "7"));
         assertThat(request("curl http://127.0.0.1:2379/v2/keys/queue -XPOST -d value=Job1"))
-                .isEqualTo(RawRequest.ofKey("POST", "/queue").form("value", "Job1"));
+                .isEqualTo(Request.ofKey(Method.POST, "/queue").form("value", "Job1"));
         assertThat(request("curl http://h/v2/keys/foo?prevExist=false -XPUT -d value=three"))
-                .isEqualTo(RawRequest.ofKey("PUT", "/foo")
+                .isEqualTo(Request.ofKey(Method.PUT, "/foo")
                         .query("prevExist", "false")
                         .form("value", "three"));
         assertThat(request("curl -X DELETE localhost:2379/v2/keys/dir?recursive=true"))
-                .isEqualTo(RawRequest.ofKey("DELETE", "/dir").query("recursive", "true"));
+                .isEqualTo(Request.ofKey(Method.DELETE, "/dir").query("recursive", "true"));
     }
 
     @Test
     void parsesCommandWithShellPromptAndLineContinuations() {
         assertThat(request("$ curl -sLXPUT \\\n  h:1/v2/keys/a \\\r\n -d value=1 -d ttl=5"))
-                .isEqualTo(RawRequest.ofKey("PUT", "/a").form("value", "1").form("ttl", "5"));
+                .isEqualTo(Request.ofKey(Method.PUT, "/a").form("value", "1").form("ttl", "5"));
     }
 
     @ParameterizedTest
@@ -69,7 +69,7 @@ class CurlParserTest {
             })
     void parsesCommandsPastedFromTerminal(String line) {
         assertThat(request(line))
-                .isEqualTo(RawRequest.ofKey("GET", "/a").query("wait", "true").query("recursive", "true"));
+                .isEqualTo(Request.ofKey(Method.GET, "/a").query("wait", "true").query("recursive", "true"));
     }
 
     @Test
@@ -77,30 +77,29 @@ class CurlParserTest {
         assertThat(parse("curl h/v2/keys/a -XPUT -d ttl=5 -d 'value=100% sure'"))
                 .isEqualTo(new Result.Invalid(Reason.PERCENT, "value=100% sure"));
         assertThat(request("curl h/v2/keys/a -XPUT --data-urlencode 'value=100%'"))
-                .isEqualTo(RawRequest.ofKey("PUT", "/a").form("value", "100%"));
+                .isEqualTo(Request.ofKey(Method.PUT, "/a").form("value", "100%"));
     }
 
     @Test
     void followsShellQuotingRules() {
         assertThat(request("curl h/v2/keys/a -XPUT --data-urlencode 'value=it'\\''s $5 &" + " \"more\"'"))
-                .isEqualTo(RawRequest.ofKey("PUT", "/a").form("value", "it's $5 & \"more\""));
+                .isEqualTo(Request.ofKey(Method.PUT, "/a").form("value", "it's $5 & \"more\""));
         assertThat(request("curl h/v2/keys/a -XPUT --data-urlencode \"value=a\\\"b\\\\c\\n\""))
-                .isEqualTo(RawRequest.ofKey("PUT", "/a").form("value", "a\"b\\c\\n"));
+                .isEqualTo(Request.ofKey(Method.PUT, "/a").form("value", "a\"b\\c\\n"));
     }
 
     @Test
     void getOptionMovesDataIntoQueryString() {
         assertThat(request("curl -G h/v2/keys/a -d recursive=true --data-urlencode sorted=true"))
                 .isEqualTo(
-                        RawRequest.ofKey("GET", "/a").query("recursive", "true").query("sorted", "true"));
+                        Request.ofKey(Method.GET, "/a").query("recursive", "true").query("sorted", "true"));
     }
 
     @Test
     void doesNotParseJsonBodyAsForm() {
         assertThat(request("curl h/v2/members -H 'Content-Type: application/json' -d"
                         + " '{\"peerURLs\":[\"http://a=b&c\"]}'"))
-                .isEqualTo(new RawRequest(
-                        "POST",
+                .isEqualTo(new Request(Method.POST,
                         "/v2/members",
                         new java.util.TreeMap<>(),
                         Optional.of(new Request.Body.Json("{\"peerURLs\":[\"http://a=b&c\"]}"))));
@@ -146,7 +145,7 @@ class CurlParserTest {
     @ParameterizedTest
     @ValueSource(strings = {"plain", "it's", "a b&c=d+e%41", "@file", "=x", "-x", "\\", "\"$HOME`id`\"", "ü😀\n\t", ""})
     void copiedV2CommandRoundTrips(String value) {
-        RawRequest request = KeyRequests.of(new Write.Put(
+        Request request = KeyRequests.of(new Write.Put(
                 TreePath.of("/a b/" + (value.isEmpty() ? "x" : value)).key(),
                 Bytes.of(value),
                 new Ttl.Seconds(5),
@@ -162,7 +161,7 @@ class CurlParserTest {
 
     @Test
     void copiedV3CommandRoundTrips() {
-        RawRequest request = V3.of(Write.create(Key.of("/it's"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE))
+        Request request = V3.of(Write.create(Key.of("/it's"), Bytes.parse("\"\\xff\\n\""), Ttl.NONE))
                 .orElseThrow();
         String line = new RequestText(Endpoint.parse("http://h:1"))
                 .on(OperatingSystem.LINUX)
@@ -178,7 +177,7 @@ class CurlParserTest {
                 () -> CurlParser.parse(PastedScript.parse(line).commands().getFirst()));
     }
 
-    private static RawRequest request(String line) {
+    private static Request request(String line) {
         assertThat(parse(line)).isInstanceOf(Result.Parsed.class);
         return ((Result.Parsed) parse(line)).request();
     }

@@ -1,5 +1,6 @@
 package io.e3fx.app.copyas;
 
+import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.paste.PastedCommand;
@@ -9,7 +10,7 @@ import io.e3fx.app.v2.KeyRequests;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -46,7 +47,7 @@ class RequestTextTest {
         TlsFiles unverified = new TlsFiles(Optional.empty(), Optional.empty(), Optional.empty(), TlsFiles.Check.OFF);
         RequestText text = new RequestText(Endpoint.parse("https://h:2379"), Optional.of("u"), Optional.of(unverified))
                 .on(OperatingSystem.LINUX);
-        RawRequest read = V3.read(TreePath.of("/a"));
+        Request read = V3.read(TreePath.of("/a"));
 
         assertThat(text.curl(read)).contains("@- -k ", "' -k ");
         assertThat(text.httpie(read)).contains("http -b --verify=no ", "http --verify=no ");
@@ -76,7 +77,7 @@ class RequestTextTest {
                 OperatingSystem.LINUX,
                 Optional.of(Path.of("/a b/secrets/root-password")),
                 new Programs(Optional.of("/my apps/e3fx")));
-        RawRequest read = V3.read(TreePath.of("/a"));
+        Request read = V3.read(TreePath.of("/a"));
         String etcdctl = local.etcdctl(read).orElseThrow();
 
         assertThat(etcdctl)
@@ -95,7 +96,7 @@ class RequestTextTest {
 
     @Test
     void leavesSimpleValuesUnquoted() {
-        RawRequest request = set("/a/b", "world");
+        Request request = set("/a/b", "world");
         assertThat(TEXT.curl(request)).isEqualTo("curl -L http://127.0.0.1:2379/v2/keys/a/b -XPUT -d value=world");
         assertThat(TEXT.httpie(request)).isEqualTo("http --form PUT http://127.0.0.1:2379/v2/keys/a/b value=world");
         assertThat(TEXT.etcdctl(request)).contains(CTL + "set /a/b world");
@@ -133,13 +134,13 @@ class RequestTextTest {
     void returnsEmptyWithoutEtcdctlEquivalent() {
         assertThat(TEXT.etcdctl(KeyRequests.of(new Write.SetTtl(Key.of("/a"), new Ttl.Seconds(5), Guard.PRESENT))))
                 .isEmpty();
-        assertThat(TEXT.etcdctl(RawRequest.of("GET", "/v2/stats/self"))).isEmpty();
+        assertThat(TEXT.etcdctl(Request.of(Method.GET, "/v2/stats/self"))).isEmpty();
         assertThat(TEXT.etcdctl(set("/a", "x\0y"))).isEmpty();
     }
 
     @Test
     void everyKindOfRequestHasItsEtcdctlCommand() {
-        RawRequest list = KeyRequests.read(TreePath.of("/a")).query("sorted", "true");
+        Request list = KeyRequests.read(TreePath.of("/a")).query("sorted", "true");
         Ttl ten = new Ttl.Seconds(10);
         assertThat(List.of(
                                 KeyRequests.read(TreePath.of("/a")),
@@ -183,7 +184,7 @@ class RequestTextTest {
                 TlsFiles.Source.LOCAL);
         var named = new RequestText(Endpoint.parse("https://127.0.0.1:12379"), Optional.empty(), Optional.of(files));
 
-        assertThat(named.curl(RawRequest.of("GET", "/version")))
+        assertThat(named.curl(Request.of(Method.GET, "/version")))
                 .contains("https://etcd.svc:12379/version", "--connect-to", "::127.0.0.1:12379");
     }
 
@@ -197,7 +198,7 @@ class RequestTextTest {
                                 Optional.of(Path.of("c.pem")),
                                 Optional.of(Path.of("k.pem")))))
                 .on(OperatingSystem.LINUX);
-        RawRequest request = KeyRequests.read(TreePath.of("/a"));
+        Request request = KeyRequests.read(TreePath.of("/a"));
         assertThat(secured.curl(request)).endsWith(" -u root --cacert 'my ca.pem' --cert c.pem --key k.pem");
         assertThat(secured.httpie(request))
                 .startsWith("http -a root --verify 'my ca.pem' --cert c.pem --cert-key k.pem GET");
@@ -208,7 +209,7 @@ class RequestTextTest {
 
     @Test
     void masksPasswordOfNewUser() {
-        RawRequest request = RawRequest.parse(
+        Request request = Request.parse(
                 "PUT", "/v2/auth/users/u", Optional.of("{\"user\":\"u\",\"password\" : \"se\\\"cret\",\"roles\":[]}"));
         assertThat(TEXT.curl(request)).contains("\"password\" : \"***\",\"roles\"");
         assertThat(TEXT.curl(request) + TEXT.httpie(request)).doesNotContain("cret\"");
@@ -226,7 +227,7 @@ class RequestTextTest {
 
     @Test
     void formatsV3RequestsForGatewayAndEtcdctl() {
-        RawRequest read = V3.read(TreePath.of("/a"));
+        Request read = V3.read(TreePath.of("/a"));
         assertThat(TEXT.curl(read))
                 .isEqualTo("curl -L http://127.0.0.1:2379/v3/kv/range -XPOST -H 'Content-Type:"
                         + " application/json' -d '{\"key\":\"L2E=\"}'");
@@ -302,15 +303,15 @@ class RequestTextTest {
                         "role revoke --path '/a/*' --read r");
     }
 
-    private static RawRequest put(String path, String body) {
-        return RawRequest.parse("PUT", path, Optional.of(body));
+    private static Request put(String path, String body) {
+        return Request.parse("PUT", path, Optional.of(body));
     }
 
-    private static RawRequest post(String path, String body) {
-        return RawRequest.parse("POST", path, Optional.of(body));
+    private static Request post(String path, String body) {
+        return Request.parse("POST", path, Optional.of(body));
     }
 
-    private static RawRequest v3(Write write) {
+    private static Request v3(Write write) {
         return V3.of(write).orElseThrow();
     }
 
@@ -334,7 +335,7 @@ class RequestTextTest {
             })
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
     void quotesArbitraryValuesSafely(String value) throws Exception {
-        RawRequest request = set("/k", value);
+        Request request = set("/k", value);
         assertThat(words(TEXT.etcdctl(request).orElseThrow().substring("ETCDCTL_API=2 ".length())))
                 .endsWith("/k", value);
         assertThat(words(TEXT.curl(request)))
@@ -342,7 +343,7 @@ class RequestTextTest {
         assertThat(words(TEXT.httpie(request))).isNotEmpty();
     }
 
-    private static RawRequest set(String key, String value) {
+    private static Request set(String key, String value) {
         return KeyRequests.of(Write.put(TreePath.of(key).key(), Bytes.of(value), Ttl.NONE));
     }
 

@@ -19,7 +19,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.auth.AccountChange;
 import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -190,7 +190,7 @@ class V3LinesIT {
             assertThat(session.keys().write(Write.put(Key.of("/a"), Bytes.of("1"), Ttl.NONE)))
                     .isInstanceOf(WriteOutcome.Applied.class);
             Writes.applied(client, Write.put(Key.of("/a"), Bytes.of("2"), Ttl.NONE));
-            RawRequest write = sent.stream()
+            Request write = sent.stream()
                     .map(LoggedRequest::request)
                     .filter(request -> request.path().equals("/v3/kv/txn"))
                     .findFirst()
@@ -248,7 +248,7 @@ class V3LinesIT {
         var _ = run(program, V3.of(write).orElseThrow());
     }
 
-    private String run(Program program, RawRequest request) throws Exception {
+    private String run(Program program, Request request) throws Exception {
         return shell(text.line(program, request).orElseThrow());
     }
 

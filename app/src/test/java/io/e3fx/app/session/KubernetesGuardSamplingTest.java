@@ -10,7 +10,7 @@ import io.e3fx.client.EtcdError;
 import io.e3fx.client.Key;
 import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -124,11 +124,11 @@ class KubernetesGuardSamplingTest {
                 Optional.of("{ \"k\\u0065y\": \"" + Bytes.of("/k/s").base64() + "\" }");
 
         for (String write : List.of("/v3/kv/deleterange", "/v3beta/kv/put", "/v3/kv/lease/revoke", "/v3/lock/unlock")) {
-            assertThatThrownBy(() -> guard.check(ApiRequest.of(RawRequest.parse("POST", write, body))))
+            assertThatThrownBy(() -> guard.check(ApiRequest.of(Request.parse("POST", write, body))))
                     .isEqualTo(new RejectedException(EtcdError.readOnly()));
         }
         for (String other : List.of("/v3/kv/range", "/v3/maintenance/defragment", "/v2/keys/k")) {
-            guard.check(ApiRequest.of(RawRequest.parse("POST", other, body)));
+            guard.check(ApiRequest.of(Request.parse("POST", other, body)));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.app.session;
 
+import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.check.CheckResult;
@@ -19,7 +20,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.http.RawReply;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.members.TwinCheck;
@@ -131,7 +132,7 @@ class SessionTest {
         assertThat(check(nobody).isUsable()).isTrue();
 
         ok(json("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"pw\"}"), session);
-        ok(RawRequest.of("PUT", "/v2/auth/enable"), session);
+        ok(Request.of(Method.PUT, "/v2/auth/enable"), session);
         ConnectionSettings root = as("root", "pw");
         try (Session admin = new Session(root, _ -> {}, _ -> {}, _ -> {}, _ -> {}, new PasswordGuard.Sightings())) {
             String guest = "{\"role\":\"guest\",\"revoke\":{\"kv\":{\"read\":[\"/*\"],\"write\":[\"/*\"]}}}";
@@ -152,7 +153,7 @@ class SessionTest {
         ok(json("PUT", "/v2/auth/roles/app", role), session);
         String user = "{\"user\":\"ada\",\"password\":\"s3cret\",\"roles\":[\"app\"]}";
         ok(json("PUT", "/v2/auth/users/ada", user), session);
-        ok(RawRequest.of("PUT", "/v2/auth/enable"), session);
+        ok(Request.of(Method.PUT, "/v2/auth/enable"), session);
         try (Session admin =
                 new Session(as("root", "pw"), _ -> {}, _ -> {}, _ -> {}, _ -> {}, new PasswordGuard.Sightings())) {
             String guest = "{\"role\":\"guest\",\"revoke\":{\"kv\":{\"read\":[\"/*\"],\"write\":[\"/*\"]}}}";
@@ -244,11 +245,11 @@ class SessionTest {
         return kit.clock().call(new ConnectionCheck(access, kit.clock(), _ -> {})::run);
     }
 
-    private static RawRequest json(String method, String path, String document) {
-        return RawRequest.parse(method, path, Optional.of(document));
+    private static Request json(String method, String path, String document) {
+        return Request.parse(method, path, Optional.of(document));
     }
 
-    private static void ok(RawRequest request, Session session) throws EtcdException {
+    private static void ok(Request request, Session session) throws EtcdException {
         RawReply reply = session.run(request);
         assertThat(reply.isSuccess()).as("%s", reply).isTrue();
     }

@@ -14,7 +14,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.PasswordGuard;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Stored;
@@ -491,7 +491,7 @@ abstract class V3WritesScenarios {
 
     /** Sends a raw request as the Requests pane does, and returns the response. The JSON may use single quotes. */
     private String send(String method, String json) throws EtcdException, InterruptedException {
-        RawRequest request = RawRequest.parse("POST", "/v3/kv/" + method, Optional.of(json.replace('\'', '"')));
+        Request request = Request.parse("POST", "/v3/kv/" + method, Optional.of(json.replace('\'', '"')));
         RequestSender sender = new RequestSender(
                 session, session.commandCalls(), new KubernetesGuard(Optional.empty(), () -> {}), keys);
         return sender.send(ApiRequest.of(request)).body();

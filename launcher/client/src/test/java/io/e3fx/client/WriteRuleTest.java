@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
@@ -87,8 +87,8 @@ class WriteRuleTest {
     })
     void readOnlyConnectionSendsRawRequestOnlyIfItIsARead(String method, String target, boolean isRead)
             throws Exception {
-        RawRequest request =
-                RawRequest.parse(method, target, method.equals("POST") ? Optional.of("{}") : Optional.empty());
+        Request request =
+                Request.parse(method, target, method.equals("POST") ? Optional.of("{}") : Optional.empty());
         try (V2Client client = new V2Client(endpoints, READ_ONLY)) {
             if (isRead) {
                 assertThat(client.send(request).status()).isEqualTo(200);

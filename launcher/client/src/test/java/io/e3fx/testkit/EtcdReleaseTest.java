@@ -1,8 +1,9 @@
 package io.e3fx.testkit;
 
+import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.GatewayCall;
@@ -74,7 +75,7 @@ class EtcdReleaseTest {
 
     private String overGrpc(String path, String json) throws Exception {
         try (V3Client client = new V3Client(cluster.endpoints(), kit.options())) {
-            GatewayCall call = GatewayCall.route(RawRequest.of("POST", path).segments())
+            GatewayCall call = GatewayCall.route(Request.of(Method.POST, path).segments())
                     .flatMap(route -> route.withJson(json))
                     .orElseThrow();
             return MessageJson.text(

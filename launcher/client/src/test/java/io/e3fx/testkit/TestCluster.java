@@ -7,7 +7,7 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.connect.ClusterClients;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.node.cluster.MemberId;
@@ -189,7 +189,7 @@ public final class TestCluster {
     public String http(String method, String target, String body) {
         try (V2Client client = new V2Client(endpoints(), kit.unobservedOptions())) {
             return client.send(
-                            RawRequest.parse(method, target, Optional.of(body).filter(text -> !text.isEmpty())))
+                            Request.parse(method, target, Optional.of(body).filter(text -> !text.isEmpty())))
                     .body();
         } catch (EtcdException | InterruptedException e) {
             throw new IllegalStateException(e);

@@ -6,7 +6,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
@@ -270,7 +270,7 @@ public final class NodeCache {
             client.stats();
             client.version();
             client.isReady();
-            client.send(RawRequest.parse("GET", "/metrics", Optional.empty()));
+            client.send(Request.parse("GET", "/metrics", Optional.empty()));
             client.deleteRecursively("/training");
         }
         try (V3Client client = new V3Client(List.of(member.endpoint()), ClientOptions.defaults())) {

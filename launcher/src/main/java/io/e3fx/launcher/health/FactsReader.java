@@ -3,7 +3,7 @@ package io.e3fx.launcher.health;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.maintenance.Maintenance.Errors;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.members.ObservedMember.ObservedState;
@@ -279,7 +279,7 @@ public final class FactsReader {
         ClientLimits limits = ClientLimits.defaults().withReadTimeout(timeout).withMaxReplyBytes(MAX_METRICS_BYTES);
         try (V2Client http = new V2Client(List.of(source), options.withLimits(limits))) {
             return Optional.of(
-                    http.send(RawRequest.parse("GET", target, Optional.empty())).body());
+                    http.send(Request.parse("GET", target, Optional.empty())).body());
         } catch (EtcdException _) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package io.e3fx.app.session.check;
 
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -17,7 +18,7 @@ import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.http.RawReply;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.members.AddressSurvey;
 import io.e3fx.client.members.AddressSurveyor;
 import io.e3fx.client.members.Hosts;
@@ -372,9 +373,9 @@ public final class ConnectionCheck {
     private boolean checkV2Keys(V2Client client) throws InterruptedException {
         try {
             String start = access.startRequestPath();
-            RawReply reply = client.send(RawRequest.of("HEAD", KEYS + start));
+            RawReply reply = client.send(Request.of(Method.HEAD, KEYS + start));
             if (reply.status() == NOT_FOUND && !access.start().isRoot()) {
-                reply = client.send(RawRequest.of("HEAD", KEYS + "/"));
+                reply = client.send(Request.of(Method.HEAD, KEYS + "/"));
                 if (reply.status() != NOT_FOUND) {
                     return failed(
                             CheckStep.KEYS,

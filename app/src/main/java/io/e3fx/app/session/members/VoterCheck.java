@@ -2,7 +2,7 @@ package io.e3fx.app.session.members;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.MemberStats;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.v2.V2Client;
@@ -87,7 +87,7 @@ record VoterCheck(V3Client client, V2Client http, BiConsumer<ObservedMember, Obs
     private Optional<String> idIfVoted(ObservedMember member) throws InterruptedException {
         try {
             String variables = http.via(member.address())
-                    .send(RawRequest.parse("GET", "/debug/vars", Optional.empty()))
+                    .send(Request.parse("GET", "/debug/vars", Optional.empty()))
                     .body();
             return VOTED.matcher(variables)
                     .results()

@@ -1,7 +1,7 @@
 package io.e3fx.app.session.requests;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Exchange;
 import java.time.Duration;
@@ -21,7 +21,7 @@ public record LoggedRequest(
         Instant at,
         Origin origin,
         Endpoint endpoint,
-        RawRequest request,
+        Request request,
         BodyState body,
         Duration duration,
         Exchange.Result result) {

@@ -2,7 +2,7 @@ package io.e3fx.app.session.requests;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.http.RawReply;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 
 /** Sends HTTP requests as they are. Features use a {@link RequestSender}, which adds the safeguards. Thread-safe. */
 public interface RawRequests {
@@ -13,5 +13,5 @@ public interface RawRequests {
      * <p>A read may be retried on another member; a write only if it was not sent. An interrupt cancels the request,
      * and leaves the outcome of a write unknown.
      */
-    RawReply run(RawRequest request) throws EtcdException, InterruptedException;
+    RawReply run(Request request) throws EtcdException, InterruptedException;
 }

@@ -1,6 +1,6 @@
 package io.e3fx.app.session.requests;
 
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Exchange;
 import io.e3fx.client.transport.RequestListener;
@@ -42,7 +42,7 @@ public final class RequestLog implements RequestListener {
         URI url = exchange.url();
         LoggedRequest.BodyState state = state(exchange);
         String target = url.getRawQuery() == null ? url.getRawPath() : url.getRawPath() + "?" + url.getRawQuery();
-        RawRequest request = RawRequest.parse(
+        Request request = Request.parse(
                 exchange.method(), target, exchange.body().filter(_ -> state != LoggedRequest.BodyState.TOO_LARGE));
         sink.accept(new LoggedRequest(
                 clock.instant().minus(exchange.duration()),
@@ -54,7 +54,7 @@ public final class RequestLog implements RequestListener {
                 exchange.result()));
     }
 
-    private LoggedRequest.Origin origin(RawRequest request) {
+    private LoggedRequest.Origin origin(Request request) {
         if ("true".equals(request.query().get("wait")) || request.path().equals("/v3/watch")) {
             return LoggedRequest.Origin.WATCH;
         }

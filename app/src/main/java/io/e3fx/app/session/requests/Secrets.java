@@ -1,6 +1,5 @@
 package io.e3fx.app.session.requests;
 
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.http.Request;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -14,9 +13,9 @@ public final class Secrets {
     private Secrets() {}
 
     /** Returns the request with any password replaced by asterisks. */
-    public static RawRequest masked(RawRequest request) {
+    public static Request masked(Request request) {
         if (request.body().isPresent() && request.body().get() instanceof Request.Body.Json json) {
-            return new RawRequest(
+            return new Request(
                     request.method(),
                     request.path(),
                     request.query(),

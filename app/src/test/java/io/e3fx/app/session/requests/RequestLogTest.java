@@ -1,8 +1,9 @@
 package io.e3fx.app.session.requests;
 
+import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Exchange;
 import java.net.URI;
@@ -26,7 +27,7 @@ class RequestLogTest {
         LoggedRequest request = logged.getFirst();
         assertThat(request.request())
                 .isEqualTo(
-                        RawRequest.ofKey("PUT", "/a b").query("prevIndex", "3").form("value", "1"));
+                        Request.ofKey(Method.PUT, "/a b").query("prevIndex", "3").form("value", "1"));
         assertThat(request.endpoint()).isEqualTo(Endpoint.parse("http://h:1"));
         assertThat(request.at()).isEqualTo(NOW.minusMillis(20));
         assertThat(request.isRepeatable()).isTrue();
@@ -108,7 +109,7 @@ class RequestLogTest {
                 NOW.plusSeconds(second),
                 origin,
                 Endpoint.parse("http://h:1"),
-                RawRequest.ofKey("PUT", "/a").form("value", value),
+                Request.ofKey(Method.PUT, "/a").form("value", value),
                 LoggedRequest.BodyState.WHOLE,
                 Duration.ofMillis(1),
                 new Exchange.HttpStatus(200));

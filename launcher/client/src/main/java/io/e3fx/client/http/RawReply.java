@@ -3,7 +3,7 @@ package io.e3fx.client.http;
 import io.e3fx.client.transport.Endpoint;
 
 /**
- * A member's response to a {@link RawRequest}, with any status. Immutable.
+ * A member's response to a {@link Request}, with any status. Immutable.
  *
  * @param body the text of the body, truncated to 1 MiB
  */

@@ -1,5 +1,11 @@
 package io.e3fx.client.http;
 
+import java.util.regex.Pattern;
+import java.util.Locale;
+import java.util.List;
+import java.util.Collections;
+import java.nio.charset.StandardCharsets;
+import java.net.URLDecoder;
 import io.e3fx.text.GoFormat;
 import java.util.Map;
 import java.util.Optional;
@@ -9,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * An HTTP request that is not yet addressed to a member. Immutable.
+ * An HTTP request without endpoint or credentials, which can be displayed, stored and resent. Immutable.
  *
  * @param path the path, not yet percent-encoded
  * @param query the query parameters, sent in name order
@@ -34,12 +40,38 @@ public record Request(Method method, String path, SortedMap<String, String> quer
             "/v3/auth/role/list",
             "/v3/auth/authenticate");
 
+    /**
+     * The character that decoding substitutes for invalid UTF-8. It indicates an error only if the request did not
+     * already contain this character.
+     */
+    private static final char REPLACEMENT = '\uFFFD';
+
+    private static final String ENCODED = "%EF%BF%BD";
+
+    /** The body of a v3 quorum check, which reads one key without its value. */
+    private static final Pattern CONFIRMATION = Pattern.compile("\\{\"key\":\"[^\"]*\",\"keys_only\":true}");
+
+    public Request {
+        query = Collections.unmodifiableSortedMap(new TreeMap<>(query));
+        if (!path.startsWith("/")) {
+            throw new IllegalArgumentException("the path must start with a slash: " + path);
+        }
+    }
+
     public enum Method {
         GET,
         HEAD,
         PUT,
         POST,
         DELETE;
+
+        private static Method parse(String name) {
+            try {
+                return valueOf(name);
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException("unsupported HTTP method: " + name, e);
+            }
+        }
 
         /**
          * Whether this HTTP method changes nothing, so that a request is safe to retry even if it was already executed.
@@ -125,6 +157,34 @@ public record Request(Method method, String path, SortedMap<String, String> quer
         return ofKey(Method.GET, directory + NO_KEY).query("quorum", "true");
     }
 
+    /**
+     * Parses a request from its wire form.
+     *
+     * @param target the percent-encoded path and query
+     * @param body treated as JSON if it starts with a brace, otherwise as a form
+     * @throws IllegalArgumentException if the request is not valid UTF-8 or the method is unsupported
+     */
+    public static Request parse(String method, String target, Optional<String> body) {
+        int mark = target.indexOf('?');
+        String path = decode(mark < 0 ? target : target.substring(0, mark), false);
+        SortedMap<String, String> query = mark < 0 ? new TreeMap<>() : decodeParameters(target.substring(mark + 1));
+        Optional<Body> content = body.map(
+                text -> text.stripLeading().startsWith("{") ? new Body.Json(text) : new Body.Form(decodeParameters(text)));
+        return new Request(Method.parse(method.toUpperCase(Locale.ROOT)), path, query, content);
+    }
+
+    /**
+     * Whether this is a quorum check: a read that is sent only to verify that the member has a quorum and to get its
+     * indexes.
+     */
+    public boolean isQuorumCheck() {
+        return path.endsWith(NO_KEY)
+                || (body.isPresent()
+                        && body.get() instanceof Body.Json json
+                        && CONFIRMATION.matcher(json.text()).matches());
+    }
+
+
     /** Whether this is a linearizable v2 read. */
     boolean isQuorumRead() {
         return method == Method.GET && "true".equals(query.get("quorum"));
@@ -161,6 +221,18 @@ public record Request(Method method, String path, SortedMap<String, String> quer
         return query.isEmpty() ? UrlKeyPath.encode(path) : UrlKeyPath.encode(path) + "?" + encode(query);
     }
 
+    /** Returns the segments of the path, without empty ones and with {@code .} and {@code ..} resolved. */
+    public List<String> segments() {
+        String clean = GoFormat.cleanPath(path).substring(1);
+        return clean.isEmpty() ? List.of() : List.of(clean.split("/", -1));
+    }
+
+    /** Returns the encoded body. */
+    public Optional<String> bodyText() {
+        return body.map(Body::text);
+    }
+
+
     /** Whether the path, query and body can be encoded as UTF-8 without loss. */
     boolean isEncodable() {
         return UrlKeyPath.isEncodable(path)
@@ -179,4 +251,28 @@ public record Request(Method method, String path, SortedMap<String, String> quer
                 .map(p -> UrlKeyPath.encodeParameter(p.getKey()) + "=" + UrlKeyPath.encodeParameter(p.getValue()))
                 .collect(Collectors.joining("&"));
     }
+
+    /** Parses a query or form. For a duplicate name the first value wins, as on the server. */
+    private static SortedMap<String, String> decodeParameters(String text) {
+        SortedMap<String, String> parameters = new TreeMap<>();
+        for (String part : text.split("&", -1)) {
+            int equals = part.indexOf('=');
+            String name = decode(equals < 0 ? part : part.substring(0, equals), true);
+            if (!part.isEmpty()) {
+                parameters.putIfAbsent(name, equals < 0 ? "" : decode(part.substring(equals + 1), true));
+            }
+        }
+        return parameters;
+    }
+
+    private static String decode(String text, boolean isForm) {
+        String decoded = URLDecoder.decode(isForm ? text : text.replace("+", "%2B"), StandardCharsets.UTF_8);
+        boolean wasInInput =
+                text.indexOf(REPLACEMENT) >= 0 || text.toUpperCase(Locale.ROOT).contains(ENCODED);
+        if (decoded.indexOf(REPLACEMENT) >= 0 && !wasInInput) {
+            throw new IllegalArgumentException("not valid UTF-8: " + text);
+        }
+        return decoded;
+    }
+
 }

@@ -106,7 +106,7 @@ public final class Transport implements AutoCloseable {
      */
     Response send(Endpoint endpoint, Request request) throws IOException, InterruptedException {
         URI url = URI.create(endpoint + request.target());
-        options.listener().sending(request.method().name(), url, request.body().map(Request.Body::text));
+        options.listener().sending(request.method().name(), url, request.bodyText());
         long startedAt = scheduler().nanoTime();
         try {
             Response response = exchangeOrRepeatRead(endpoint, request);
@@ -127,7 +127,7 @@ public final class Transport implements AutoCloseable {
                 .ended(new Exchange(
                         request.method().name(),
                         url,
-                        request.body().map(Request.Body::text),
+                        request.bodyText(),
                         scheduler().since(startNanos),
                         result));
     }
@@ -208,7 +208,7 @@ public final class Transport implements AutoCloseable {
                 request.method().name(),
                 request.target(),
                 headers,
-                request.body().map(Request.Body::text));
+                request.bodyText());
         BodyStream body = new BodyStream(options.scheduler(), limits.idleTimeout());
         try {
             options.environment().checkDestination(endpoint);

@@ -16,7 +16,6 @@ import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.http.Failover;
 import io.e3fx.client.http.RawReply;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.http.Request;
 import io.e3fx.client.http.Response;
 import io.e3fx.client.http.Transport;
@@ -117,8 +116,8 @@ public final class V2Client implements ClusterClient {
      * Sends a raw request and returns the response, even if it is an error. A write fails over only if it was
      * definitely not sent.
      */
-    public RawReply send(RawRequest request) throws EtcdException, InterruptedException {
-        return failover.execute(request.request(), _ -> true, Response::raw).value();
+    public RawReply send(Request request) throws EtcdException, InterruptedException {
+        return failover.execute(request, _ -> true, Response::raw).value();
     }
 
     /** Reads a key, or a directory with its visible children. */

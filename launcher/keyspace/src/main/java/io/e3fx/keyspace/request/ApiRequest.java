@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.request;
 
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.EventType;
 import io.e3fx.client.v3.rpc.GatewayCall;
@@ -17,38 +17,38 @@ import java.util.stream.Stream;
 public sealed interface ApiRequest {
 
     /** The request as it is shown and sent. */
-    RawRequest raw();
+    Request raw();
 
     /** A call of the v3 API. */
     record V3(GatewayCall call) implements ApiRequest {
         @Override
-        public RawRequest raw() {
+        public Request raw() {
             return call.raw();
         }
     }
 
     /** A GET or HEAD request outside the v3 API. */
-    record Read(RawRequest raw) implements ApiRequest {}
+    record Read(Request raw) implements ApiRequest {}
 
     /**
      * A write of a v2 key or directory.
      *
      * @param path the key's normalized path
      */
-    record V2Write(RawRequest raw, EventType type, String path, boolean isRecursive) implements ApiRequest {}
+    record V2Write(Request raw, EventType type, String path, boolean isRecursive) implements ApiRequest {}
 
     /** A change of the membership through the v2 API. */
-    record V2Members(RawRequest raw) implements ApiRequest {}
+    record V2Members(Request raw) implements ApiRequest {}
 
     /** A change of v2's authentication, users or roles. */
-    record V2Auth(RawRequest raw, AuthChange change) implements ApiRequest {}
+    record V2Auth(Request raw, AuthChange change) implements ApiRequest {}
 
     /**
      * A request whose effect is unknown. It counts as a write, because a member may accept what e3fx cannot parse.
      *
      * @param route the v3 method that the path names, with an empty request
      */
-    record Unparsed(RawRequest raw, Optional<GatewayCall> route) implements ApiRequest {}
+    record Unparsed(Request raw, Optional<GatewayCall> route) implements ApiRequest {}
 
     /** What a {@link V2Auth} request changes. */
     enum AuthChange {
@@ -57,18 +57,18 @@ public sealed interface ApiRequest {
         ACCOUNT
     }
 
-    static ApiRequest of(RawRequest raw) {
+    static ApiRequest of(Request raw) {
         List<String> path = raw.segments();
         if (GatewayCall.isGatewayPath(path)) {
             Optional<GatewayCall> route = GatewayCall.route(path);
             // The gateway rejects other HTTP methods, and paths with extra slashes.
-            boolean isServed = raw.method().equals("POST") && raw.path().equals("/" + String.join("/", path));
+            boolean isServed = raw.method() == Method.POST && raw.path().equals("/" + String.join("/", path));
             Optional<GatewayCall> call = isServed
                     ? route.flatMap(empty -> empty.withJson(raw.bodyText().orElse("")))
                     : Optional.empty();
             return call.isPresent() ? new V3(call.get()) : new Unparsed(raw, route);
         }
-        if (raw.method().equals("GET") || raw.method().equals("HEAD")) {
+        if (raw.method() == Method.GET || raw.method() == Method.HEAD) {
             return new Read(raw);
         }
         return path.size() > 1 && path.getFirst().equals("v2")
@@ -76,8 +76,8 @@ public sealed interface ApiRequest {
                 : new Unparsed(raw, Optional.empty());
     }
 
-    private static ApiRequest ofV2Change(RawRequest raw, String resource, String name) {
-        boolean isDelete = raw.method().equals("DELETE");
+    private static ApiRequest ofV2Change(Request raw, String resource, String name) {
+        boolean isDelete = raw.method() == Method.DELETE;
         return switch (resource) {
             case "keys" -> new V2Write(raw, isDelete ? EventType.DELETE : EventType.PUT, "/" + name, isRecursive(raw));
             case "members" -> new V2Members(raw);
@@ -90,7 +90,7 @@ public sealed interface ApiRequest {
     }
 
     /** Whether the query or the form has a {@code recursive} parameter that Go does not read as false. */
-    private static boolean isRecursive(RawRequest raw) {
+    private static boolean isRecursive(Request raw) {
         Map<String, String> form =
                 raw.body().orElse(null) instanceof Request.Body.Form(var parameters) ? parameters : Map.of();
         return Stream.of(raw.query(), form)

@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.undo;
 
+import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,7 +10,7 @@ import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.http.RawReply;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.ReadBounds;
@@ -95,7 +96,7 @@ class JournaledKeysTest {
     void undoesRawRequest() throws Exception {
         cluster.use(ApiVersion.V2);
         cluster.put("/k", "1");
-        RawRequest put = RawRequest.ofKey("PUT", "/k").form("value", "2");
+        Request put = Request.ofKey(Method.PUT, "/k").form("value", "2");
         send(put, 200, cluster.cluster().http("PUT", "/v2/keys/k", "value=2"));
         assertThat(cluster.value("/k")).contains("2");
         assertThat(undo().isAllDone()).isTrue();
@@ -105,7 +106,7 @@ class JournaledKeysTest {
     @Test
     void recordsRawWriteWithUnknownOutcomeButNotFailedWrite() throws Exception {
         cluster.use(ApiVersion.V2);
-        RawRequest delete = RawRequest.ofKey("DELETE", "/k");
+        Request delete = Request.ofKey(Method.DELETE, "/k");
         send(delete, 404, "{\"errorCode\":100,\"message\":\"Key not found\"}");
         assertThat(journalHolder.journal().entries()).isEmpty();
         EtcdException lost = new ClientException(EtcdException.Reason.OUTCOME_UNKNOWN, "cut");
@@ -122,7 +123,7 @@ class JournaledKeysTest {
     @Test
     void cannotUndoRawRecursiveDelete() throws Exception {
         cluster.use(ApiVersion.V2);
-        RawRequest delete = RawRequest.ofKey("DELETE", "/d").query("recursive", "true");
+        Request delete = Request.ofKey(Method.DELETE, "/d").query("recursive", "true");
         send(
                 delete,
                 200,
@@ -132,7 +133,7 @@ class JournaledKeysTest {
         assertThat(cluster.paths()).isEmpty();
     }
 
-    private void send(RawRequest request, int status, String body) throws Exception {
+    private void send(Request request, int status, String body) throws Exception {
         keys.run(
                 (ApiRequest.V2Write) ApiRequest.of(request),
                 () -> new RawReply(Endpoint.parse("http://127.0.0.1:1"), status, body));
@@ -158,7 +159,7 @@ class JournaledKeysTest {
     void keysUnderDirectoryDeletedByRawRequestCountAsOwnChanges() throws Exception {
         cluster.use(ApiVersion.V2);
         send(
-                RawRequest.ofKey("DELETE", "/d").query("recursive", "true"),
+                Request.ofKey(Method.DELETE, "/d").query("recursive", "true"),
                 200,
                 "{\"action\":\"delete\",\"node\":{\"key\":\"/d\",\"dir\":true,\"modifiedIndex\":9,\"createdIndex\":3}}");
         assertThat(own.activity(Key.of("/d/k"), 9)).contains(TaskLabel.Activity.REQUEST);

@@ -1,8 +1,8 @@
 package io.e3fx.client.v3.kv;
 
+import io.e3fx.client.http.Request.Method;
 import com.google.protobuf.Message;
 import io.e3fx.client.Key;
-import io.e3fx.client.http.RawRequest;
 import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Write;
@@ -15,24 +15,23 @@ import io.e3fx.messages.WatchCreateRequest;
 import io.e3fx.messages.WatchRequest;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Builds the JSON gateway equivalents of the key requests that {@link V3Keys} sends over gRPC. Stateless. */
 public final class KeyCalls {
 
     private KeyCalls() {}
 
-    public static RawRequest read(Key key) {
+    public static Request read(Key key) {
         return request("kv/range", RangeRequest.newBuilder().setKey(Pairs.bytes(key.bytes())));
     }
 
-    public static RawRequest read(KeyRange keys) {
+    public static Request read(KeyRange keys) {
         ByteRange range = ByteRange.of(keys);
         return request("kv/range", RangeRequest.newBuilder().setKey(range.key()).setRangeEnd(range.rangeEnd()));
     }
 
     /** Builds the request that watches one key, starting now. */
-    public static RawRequest watch(Key key) {
+    public static Request watch(Key key) {
         return request(
                 "watch",
                 WatchRequest.newBuilder()
@@ -40,7 +39,7 @@ public final class KeyCalls {
     }
 
     /** Builds the request that watches a range, starting now. */
-    public static RawRequest watch(KeyRange keys) {
+    public static Request watch(KeyRange keys) {
         ByteRange range = ByteRange.of(keys);
         return request(
                 "watch",
@@ -59,7 +58,7 @@ public final class KeyCalls {
      *
      * @return absent if the write needs several requests or has no v3 equivalent
      */
-    public static Optional<RawRequest> of(Write write) {
+    public static Optional<Request> of(Write write) {
         if (!TxnPart.isSupported(write)) {
             return Optional.empty();
         }
@@ -74,17 +73,13 @@ public final class KeyCalls {
                         : request("kv/txn", TxnPart.request(List.of(part), false).toBuilder()));
     }
 
-    private static RawRequest plain(RequestOp change) {
+    private static Request plain(RequestOp change) {
         return change.hasRequestPut()
                 ? request("kv/put", change.getRequestPut().toBuilder())
                 : request("kv/deleterange", change.getRequestDeleteRange().toBuilder());
     }
 
-    private static RawRequest request(String method, Message.Builder message) {
-        return new RawRequest(
-                "POST",
-                "/v3/" + method,
-                new TreeMap<>(),
-                Optional.of(new Request.Body.Json(MessageJson.text(message.build()))));
+    private static Request request(String method, Message.Builder message) {
+        return Request.of(Method.POST, "/v3/" + method).json(MessageJson.text(message.build()));
     }
 }

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
-import io.e3fx.client.http.RawRequest;
+import io.e3fx.client.http.Request;
 import io.e3fx.client.kv.EventType;
 import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.AuthDisableRequest;
@@ -94,8 +94,8 @@ public record GatewayCall(V3Method<?> method, Message message) {
     }
 
     /** Returns the call as a gateway request, in the spelling that etcd prints. */
-    public RawRequest raw() {
-        return RawRequest.parse("POST", method.gatewayPath(), Optional.of(MessageJson.text(message)));
+    public Request raw() {
+        return Request.parse("POST", method.gatewayPath(), Optional.of(MessageJson.text(message)));
     }
 
     /** Whether the call changes nothing. A method that the gateway does not have counts as a write. */

@@ -1,6 +1,5 @@
 package io.e3fx.app;
 
-import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.testkit.MemberFlags;
 import io.e3fx.testkit.SentRequest;

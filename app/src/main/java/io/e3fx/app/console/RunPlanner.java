@@ -134,7 +134,13 @@ record RunPlanner(Texts texts, RequestSender sender, Supplier<TabAddresses> addr
         }
         String summary = shorten(raw.method() + " " + raw.path());
         return new RunPlan.Ready(
-                request, Optional.empty(), raw.method().name(), summary, elsewhere, notes, hasLogin || hasPassword(request));
+                request,
+                Optional.empty(),
+                raw.method().name(),
+                summary,
+                elsewhere,
+                notes,
+                hasLogin || hasPassword(request));
     }
 
     private RunPlan etcdctl(PastedCommand pasted, boolean hasSecret) throws UnsupportedSyntaxException {

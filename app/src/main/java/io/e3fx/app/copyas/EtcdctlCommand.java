@@ -1,7 +1,7 @@
 package io.e3fx.app.copyas;
 
-import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ public final class EtcdctlCommand {
             case PUT -> put(request.query(), form, key);
             case POST -> Optional.of(inOrder(form, key));
             case DELETE -> Optional.of(remove(request.query(), key));
-case HEAD -> Optional.empty();
+            case HEAD -> Optional.empty();
         };
     }
 

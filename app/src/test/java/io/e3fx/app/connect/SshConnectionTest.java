@@ -1,6 +1,5 @@
 package io.e3fx.app.connect;
 
-import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +14,7 @@ import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.json.JsonObject;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import java.nio.file.Files;

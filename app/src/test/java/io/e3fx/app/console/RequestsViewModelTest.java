@@ -1,10 +1,10 @@
 package io.e3fx.app.console;
 
-import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Exchange;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.e3fx.app.copyas;
 
-import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
@@ -13,6 +12,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -34,7 +34,8 @@ class CurlParserTest {
         assertThat(request("curl http://127.0.0.1:2379/v2/keys/message -XPUT -d value=\"Hello" + " world\""))
                 .isEqualTo(Request.ofKey(Method.PUT, "/message").form("value", "Hello world"));
         assertThat(request("curl 'http://127.0.0.1:2379/v2/keys/foo?wait=true&waitIndex=7'"))
-                .isEqualTo(Request.ofKey(Method.GET, "/foo").query("wait", "true").query("waitIndex", "7"));
+                .isEqualTo(
+                        Request.ofKey(Method.GET, "/foo").query("wait", "true").query("waitIndex", "7"));
         assertThat(request("curl http://127.0.0.1:2379/v2/keys/queue -XPOST -d value=Job1"))
                 .isEqualTo(Request.ofKey(Method.POST, "/queue").form("value", "Job1"));
         assertThat(request("curl http://h/v2/keys/foo?prevExist=false -XPUT -d value=three"))
@@ -91,15 +92,17 @@ class CurlParserTest {
     @Test
     void getOptionMovesDataIntoQueryString() {
         assertThat(request("curl -G h/v2/keys/a -d recursive=true --data-urlencode sorted=true"))
-                .isEqualTo(
-                        Request.ofKey(Method.GET, "/a").query("recursive", "true").query("sorted", "true"));
+                .isEqualTo(Request.ofKey(Method.GET, "/a")
+                        .query("recursive", "true")
+                        .query("sorted", "true"));
     }
 
     @Test
     void doesNotParseJsonBodyAsForm() {
         assertThat(request("curl h/v2/members -H 'Content-Type: application/json' -d"
                         + " '{\"peerURLs\":[\"http://a=b&c\"]}'"))
-                .isEqualTo(new Request(Method.POST,
+                .isEqualTo(new Request(
+                        Method.POST,
                         "/v2/members",
                         new java.util.TreeMap<>(),
                         Optional.of(new Request.Body.Json("{\"peerURLs\":[\"http://a=b&c\"]}"))));

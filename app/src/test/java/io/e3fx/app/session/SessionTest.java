@@ -1,6 +1,5 @@
 package io.e3fx.app.session;
 
-import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.check.CheckResult;
@@ -21,6 +20,7 @@ import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.members.TwinCheck;

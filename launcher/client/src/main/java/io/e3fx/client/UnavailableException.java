@@ -1,5 +1,6 @@
 package io.e3fx.client;
 
+import io.e3fx.client.transport.Endpoint;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -15,6 +16,11 @@ public final class UnavailableException extends EtcdException {
     public UnavailableException(List<Attempt> attempts, Throwable cause) {
         super(reasonOf(attempts), attempts.stream().map(Attempt::toString).collect(Collectors.joining("; ")), cause);
         this.attempts = List.copyOf(attempts);
+    }
+
+    /** Reports a failure at the only member that was tried. */
+    public UnavailableException(Endpoint member, Throwable cause) {
+        this(List.of(Attempt.of(member, cause)), cause);
     }
 
     private static Reason reasonOf(List<Attempt> attempts) {

@@ -87,8 +87,7 @@ class WriteRuleTest {
     })
     void readOnlyConnectionSendsRawRequestOnlyIfItIsARead(String method, String target, boolean isRead)
             throws Exception {
-        Request request =
-                Request.parse(method, target, method.equals("POST") ? Optional.of("{}") : Optional.empty());
+        Request request = Request.parse(method, target, method.equals("POST") ? Optional.of("{}") : Optional.empty());
         try (V2Client client = new V2Client(endpoints, READ_ONLY)) {
             if (isRead) {
                 assertThat(client.send(request).status()).isEqualTo(200);

@@ -1,9 +1,9 @@
 package io.e3fx.testkit;
 
-import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.transport.GrpcChannel;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.GatewayCall;

@@ -188,8 +188,7 @@ public final class TestCluster {
      */
     public String http(String method, String target, String body) {
         try (V2Client client = new V2Client(endpoints(), kit.unobservedOptions())) {
-            return client.send(
-                            Request.parse(method, target, Optional.of(body).filter(text -> !text.isEmpty())))
+            return client.send(Request.parse(method, target, Optional.of(body).filter(text -> !text.isEmpty())))
                     .body();
         } catch (EtcdException | InterruptedException e) {
             throw new IllegalStateException(e);

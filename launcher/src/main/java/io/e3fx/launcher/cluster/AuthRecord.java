@@ -6,7 +6,6 @@ import io.e3fx.client.v2.V2Client;
 import io.e3fx.files.AtomicFile;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
-import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
@@ -84,9 +83,8 @@ public record AuthRecord(Path folder) {
     private static boolean isEnabled(ClusterStatus cluster) throws InterruptedException {
         LocalAccess access = cluster.layout().access();
         ClientLimits limits = access.checkLimits();
-        for (ClusterStatus.ObservedMember observed : cluster.members()) {
-            if (observed.state() instanceof ProcessState.Up && cluster.quorum().hasMajority()) {
-                MemberLayout member = observed.member();
+        for (MemberLayout member : cluster.awake()) {
+            if (cluster.quorum().hasMajority()) {
                 try (V2Client guest = new V2Client(
                         List.of(member.endpoint()), access.guestOptions().withLimits(limits))) {
                     return guest.auth().isEnabled().value()

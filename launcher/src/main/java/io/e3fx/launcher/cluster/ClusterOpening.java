@@ -30,9 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * The result of taking ownership of a cluster: the lock, the assigned ports and any running processes. Immutable.
@@ -339,13 +336,9 @@ record ClusterOpening(
             if (Signals.isPaused(orphan.pid())) {
                 orphan.destroyForcibly();
             }
-            try {
-                orphan.onExit().get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
-            } catch (TimeoutException _) {
+            if (!NodeProcess.exitsWithin(orphan, Duration.ofNanos(Math.max(0, end - System.nanoTime())))) {
                 orphan.destroyForcibly();
                 orphan.onExit().join();
-            } catch (ExecutionException e) {
-                throw new IllegalStateException("unexpected failure while waiting for a process to exit", e);
             }
         }
     }

@@ -351,7 +351,7 @@ final class NodeProcess {
         return exiting.hasExited();
     }
 
-    private static boolean exitsWithin(ProcessHandle exiting, Duration deadline) throws InterruptedException {
+    static boolean exitsWithin(ProcessHandle exiting, Duration deadline) throws InterruptedException {
         try {
             exiting.onExit().get(deadline.toMillis(), TimeUnit.MILLISECONDS);
             return true;

@@ -2,12 +2,9 @@ package io.e3fx.launcher.health;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.ClusterClient;
-import io.e3fx.client.cluster.MemberPoller;
-import io.e3fx.client.members.EnteredAddresses;
 import io.e3fx.client.members.MemberObserver;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
-import io.e3fx.client.members.TwinCheck;
 import io.e3fx.client.tls.CertificateChain;
 import io.e3fx.client.transport.FanOut;
 import io.e3fx.client.transport.Scheduler;
@@ -61,11 +58,7 @@ public final class Examination {
         this.clock = clock;
         this.clientCertificate = clientCertificate;
         this.probe = new HealthProbe(client, reader, clock, PROBE_INTERVAL);
-        this.observer = new MemberObserver(
-                new MemberPoller(client, clock),
-                new EnteredAddresses(client.endpoints(), Map.of()),
-                TwinCheck.of(client),
-                reader.forPolls(Duration.ofSeconds(2)));
+        this.observer = MemberObserver.of(client, clock, reader.forPolls(Duration.ofSeconds(2)));
     }
 
     /**

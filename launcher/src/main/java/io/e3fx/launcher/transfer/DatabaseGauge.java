@@ -2,13 +2,10 @@ package io.e3fx.launcher.transfer;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.maintenance.Maintenance;
-import io.e3fx.client.members.EnteredAddresses;
 import io.e3fx.client.members.MemberObserver;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
-import io.e3fx.client.members.TwinCheck;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v3.V3Client;
@@ -73,11 +70,7 @@ public final class DatabaseGauge implements QuotaGuard.Gauge {
 
     /** Locates the members, for a caller that does not poll them. The client must not track the cluster's identity. Blocks. */
     public void discoverMembers() throws InterruptedException {
-        MemberObserver observer = new MemberObserver(
-                new MemberPoller(client, scheduler),
-                new EnteredAddresses(client.endpoints(), Map.of()),
-                TwinCheck.of(client),
-                _ -> Optional.empty());
+        MemberObserver observer = MemberObserver.of(client, scheduler, _ -> Optional.empty());
         try (ExecutorService threads = scheduler.executor("members")) {
             useMembers(observer.poll(threads, response -> response, _ -> {}));
         }

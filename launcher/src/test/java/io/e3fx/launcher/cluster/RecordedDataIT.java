@@ -1,6 +1,5 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.client.http.Request.Method;
 import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -10,6 +9,7 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.auth.User;
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
@@ -188,7 +188,8 @@ class RecordedDataIT {
 
     /** Reads a key, ignoring the remaining TTL, which varies. */
     private static String get(V2Client client, String key) throws Exception {
-        Request request = new Request(Method.GET,
+        Request request = new Request(
+                Method.GET,
                 "/v2/keys" + key,
                 new TreeMap<>(Map.of("recursive", "true", "sorted", "true", "quorum", "true")),
                 Optional.empty());

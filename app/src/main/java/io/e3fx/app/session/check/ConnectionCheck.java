@@ -1,6 +1,5 @@
 package io.e3fx.app.session.check;
 
-import io.e3fx.client.http.Request.Method;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -19,6 +18,7 @@ import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.members.AddressSurvey;
 import io.e3fx.client.members.AddressSurveyor;
 import io.e3fx.client.members.Hosts;
@@ -166,7 +166,7 @@ public final class ConnectionCheck {
         result = result.with(api.get());
         Stream.of(CheckStep.VERSION, CheckStep.KEYS, CheckStep.AUTH)
                 .forEach(step -> report(step, new CheckResult.Step.Skipped()));
-        report(CheckStep.MEMBERS, new CheckResult.Step.Warned(elapsed(), new ConnectionFinding.UnexpectedCluster()));
+        warnOfMembers(new ConnectionFinding.UnexpectedCluster());
         return true;
     }
 
@@ -329,14 +329,9 @@ public final class ConnectionCheck {
         ConnectionSettings v3 = responding().with(ApiVersion.V3);
         try (ClusterClient client = Clients.open(v3, v3.options().withLimits(limits()))) {
             var _ = client.confirm();
-            passed(CheckStep.KEYS, ApiVersion.V3.toString());
-            begin();
-            return passed(
-                    CheckStep.AUTH, access.credentials().map(Credentials::user).orElse(""));
+            return reportAccess(ApiVersion.V3, true);
         } catch (RejectedException rejected) {
-            passed(CheckStep.KEYS, ApiVersion.V3.toString());
-            begin();
-            return failed(CheckStep.AUTH, authFinding());
+            return reportAccess(ApiVersion.V3, false);
         } catch (EtcdException failure) {
             return failed(CheckStep.KEYS, v3Finding(failure, version));
         }
@@ -363,6 +358,14 @@ public final class ConnectionCheck {
                 .orElseGet(ConnectionFinding.NeedsUser::new);
     }
 
+    /** Reports that the member serves {@code api}, and whether it has admitted the user. */
+    private boolean reportAccess(ApiVersion api, boolean isAdmitted) throws InterruptedException {
+        passed(CheckStep.KEYS, api.toString());
+        begin();
+        String user = access.credentials().map(Credentials::user).orElse("");
+        return isAdmitted ? passed(CheckStep.AUTH, user) : failed(CheckStep.AUTH, authFinding());
+    }
+
     private ClientLimits limits() {
         return ClientLimits.defaults().withTimeouts(STEP_LIMIT, STEP_LIMIT.plusSeconds(connectTime.toSeconds()));
     }
@@ -383,23 +386,11 @@ public final class ConnectionCheck {
                                     access.start().toString()));
                 }
             }
-            return switch (reply.status()) {
-                case UNAUTHORIZED, FORBIDDEN -> {
-                    passed(CheckStep.KEYS, "v2");
-                    begin();
-                    yield failed(CheckStep.AUTH, authFinding());
-                }
-                default -> {
-                    if (!reply.isSuccess()) {
-                        yield failed(CheckStep.KEYS, new ConnectionFinding.NotEtcd("HTTP " + reply.status()));
-                    }
-                    passed(CheckStep.KEYS, "v2");
-                    begin();
-                    yield passed(
-                            CheckStep.AUTH,
-                            access.credentials().map(Credentials::user).orElse(""));
-                }
-            };
+            boolean isDenied = reply.status() == UNAUTHORIZED || reply.status() == FORBIDDEN;
+            if (!isDenied && !reply.isSuccess()) {
+                return failed(CheckStep.KEYS, new ConnectionFinding.NotEtcd("HTTP " + reply.status()));
+            }
+            return reportAccess(ApiVersion.V2, !isDenied);
         } catch (EtcdException failure) {
             return failed(CheckStep.KEYS, new ConnectionFinding.Other(failure));
         }
@@ -410,14 +401,11 @@ public final class ConnectionCheck {
         ConnectionSettings found = responding().with(result.api().orElse(ApiVersion.V2));
         AddressSurvey survey = survey(found.expecting(expectedId));
         if (survey.isSplit()) {
-            var finding = new ConnectionFinding.DifferentClusters(survey.clusters());
-            report(CheckStep.MEMBERS, new CheckResult.Step.Warned(elapsed(), finding));
+            warnOfMembers(new ConnectionFinding.DifferentClusters(survey.clusters()));
             return;
         }
         if (ExpectedCluster.isReplaced(found.expecting(expectedId))) {
-            report(
-                    CheckStep.MEMBERS,
-                    new CheckResult.Step.Warned(elapsed(), new ConnectionFinding.UnexpectedCluster()));
+            warnOfMembers(new ConnectionFinding.UnexpectedCluster());
             return;
         }
         try (ClusterClient client = Clients.open(found, found.options().withLimits(limits()))) {
@@ -432,19 +420,14 @@ public final class ConnectionCheck {
             if (elsewhere.stream().allMatch(member -> access.endpoints().contains(member.advertised()))) {
                 passed(CheckStep.MEMBERS, count);
             } else {
-                report(
-                        CheckStep.MEMBERS,
-                        new CheckResult.Step.Warned(elapsed(), new ConnectionFinding.MembersUnreachable(elsewhere)));
+                warnOfMembers(new ConnectionFinding.MembersUnreachable(elsewhere));
             }
         } catch (EtcdException failure) {
 
-            report(
-                    CheckStep.MEMBERS,
-                    new CheckResult.Step.Warned(
-                            elapsed(),
-                            failure.is(Reason.PERMISSION_DENIED)
-                                    ? new ConnectionFinding.NeedsUser()
-                                    : new ConnectionFinding.Other(failure)));
+            warnOfMembers(
+                    failure.is(Reason.PERMISSION_DENIED)
+                            ? new ConnectionFinding.NeedsUser()
+                            : new ConnectionFinding.Other(failure));
         }
     }
 
@@ -477,6 +460,10 @@ public final class ConnectionCheck {
     private boolean failed(CheckStep step, ConnectionFinding finding) {
         report(step, new CheckResult.Step.Failed(elapsed(), finding));
         return false;
+    }
+
+    private void warnOfMembers(ConnectionFinding finding) {
+        report(CheckStep.MEMBERS, new CheckResult.Step.Warned(elapsed(), finding));
     }
 
     private void report(CheckStep step, CheckResult.Step what) {

@@ -1,9 +1,9 @@
 package io.e3fx.app.session.requests;
 
-import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Exchange;
 import java.net.URI;
@@ -26,8 +26,9 @@ class RequestLogTest {
         log.ended(exchange("PUT", "/v2/keys/a%20b?prevIndex=3", Optional.of("value=1")));
         LoggedRequest request = logged.getFirst();
         assertThat(request.request())
-                .isEqualTo(
-                        Request.ofKey(Method.PUT, "/a b").query("prevIndex", "3").form("value", "1"));
+                .isEqualTo(Request.ofKey(Method.PUT, "/a b")
+                        .query("prevIndex", "3")
+                        .form("value", "1"));
         assertThat(request.endpoint()).isEqualTo(Endpoint.parse("http://h:1"));
         assertThat(request.at()).isEqualTo(NOW.minusMillis(20));
         assertThat(request.isRepeatable()).isTrue();

@@ -260,7 +260,7 @@ public final class AdminClient implements AutoCloseable {
     }
 
     private <T> T execute(Request request, Function<JsonObject, T> decoder) throws EtcdException, InterruptedException {
-        return failover.execute(request, response -> response.object(decoder)).value();
+        return failover.executeJson(request, decoder).value();
     }
 
     private static ClientFault clientFault(JsonObject json) {

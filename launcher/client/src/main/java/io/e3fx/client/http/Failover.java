@@ -17,10 +17,12 @@ import io.e3fx.client.transport.NotSentException;
 import io.e3fx.client.transport.RequestBudget.Permit;
 import io.e3fx.client.transport.RequestBudget.Priority;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 
 /**
@@ -96,6 +98,12 @@ public final class Failover {
         });
     }
 
+    /** Executes a request whose response is one JSON object. */
+    public <T> Reply<T> executeJson(Request request, Function<JsonObject, T> decoder)
+            throws EtcdException, InterruptedException {
+        return execute(request, response -> response.object(decoder));
+    }
+
     /** Sends a read and returns the response with its body unread. The caller closes it. */
     public Response open(Request request) throws EtcdException, InterruptedException {
         return attempt(request, _ -> false, response -> response);
@@ -106,10 +114,8 @@ public final class Failover {
      * current.
      */
     public Reply<Boolean> confirm() throws EtcdException, InterruptedException {
-        return execute(Request.quorumCheck(transport.directory()), status -> status < SERVER_FAULT, response -> {
-            response.text();
-            return true;
-        });
+        return execute(Request.quorumCheck(transport.directory()), status -> status < SERVER_FAULT, Response::text)
+                .map(_ -> true);
     }
 
     private <T> T attempt(Request request, IntPredicate alsoAccepted, Response.Decoder<T> use)

@@ -1,17 +1,17 @@
 package io.e3fx.client.http;
 
-import java.util.regex.Pattern;
-import java.util.Locale;
-import java.util.List;
-import java.util.Collections;
-import java.nio.charset.StandardCharsets;
-import java.net.URLDecoder;
 import io.e3fx.text.GoFormat;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -168,8 +168,8 @@ public record Request(Method method, String path, SortedMap<String, String> quer
         int mark = target.indexOf('?');
         String path = decode(mark < 0 ? target : target.substring(0, mark), false);
         SortedMap<String, String> query = mark < 0 ? new TreeMap<>() : decodeParameters(target.substring(mark + 1));
-        Optional<Body> content = body.map(
-                text -> text.stripLeading().startsWith("{") ? new Body.Json(text) : new Body.Form(decodeParameters(text)));
+        Optional<Body> content = body.map(text ->
+                text.stripLeading().startsWith("{") ? new Body.Json(text) : new Body.Form(decodeParameters(text)));
         return new Request(Method.parse(method.toUpperCase(Locale.ROOT)), path, query, content);
     }
 
@@ -183,7 +183,6 @@ public record Request(Method method, String path, SortedMap<String, String> quer
                         && body.get() instanceof Body.Json json
                         && CONFIRMATION.matcher(json.text()).matches());
     }
-
 
     /** Whether this is a linearizable v2 read. */
     boolean isQuorumRead() {
@@ -232,7 +231,6 @@ public record Request(Method method, String path, SortedMap<String, String> quer
         return body.map(Body::text);
     }
 
-
     /** Whether the path, query and body can be encoded as UTF-8 without loss. */
     boolean isEncodable() {
         return UrlKeyPath.isEncodable(path)
@@ -274,5 +272,4 @@ public record Request(Method method, String path, SortedMap<String, String> quer
         }
         return decoded;
     }
-
 }

@@ -204,11 +204,7 @@ public final class Transport implements AutoCloseable {
         request.body().ifPresent(body -> headers.put("Content-Type", body.contentType()));
         login.ifPresent(value -> headers.put("Authorization", value));
         var message = new HttpChannel.Message(
-                endpoint,
-                request.method().name(),
-                request.target(),
-                headers,
-                request.bodyText());
+                endpoint, request.method().name(), request.target(), headers, request.bodyText());
         BodyStream body = new BodyStream(options.scheduler(), limits.idleTimeout());
         try {
             options.environment().checkDestination(endpoint);

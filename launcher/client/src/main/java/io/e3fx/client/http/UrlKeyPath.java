@@ -6,28 +6,18 @@ import java.nio.charset.StandardCharsets;
 /** Converts keys to URL paths. */
 final class UrlKeyPath {
 
-    private static final String UNRESERVED = "-._~";
-    private static final char[] HEX = "0123456789ABCDEF".toCharArray();
-
     private UrlKeyPath() {}
 
     /** Percent-encodes all characters except slashes and the unreserved characters of RFC 3986. */
     static String encode(String path) {
-        StringBuilder encoded = new StringBuilder(path.length() + 16);
-        for (byte b : path.getBytes(StandardCharsets.UTF_8)) {
-            char c = (char) (b & 0xff);
-            boolean plain = c == '/'
-                    || (c >= 'a' && c <= 'z')
-                    || (c >= 'A' && c <= 'Z')
-                    || (c >= '0' && c <= '9')
-                    || UNRESERVED.indexOf(c) >= 0;
-            if (plain) {
-                encoded.append(c);
-            } else {
-                encoded.append('%').append(HEX[c >> 4]).append(HEX[c & 0xf]);
-            }
-        }
-        return encoded.toString();
+        // Turns each unpaired surrogate into a question mark, because URLEncoder may drop one at the end.
+        String text = new String(path.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+        // Unlike a form, a path escapes spaces and asterisks, and keeps tildes and slashes.
+        return encodeParameter(text)
+                .replace("+", "%20")
+                .replace("*", "%2A")
+                .replace("%7E", "~")
+                .replace("%2F", "/");
     }
 
     /** Encodes the name or value of a query or form parameter. */

@@ -16,6 +16,7 @@ import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.FanOut;
+import io.e3fx.client.transport.Scheduler;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,6 +55,12 @@ public final class MemberObserver {
                 enteredAddresses, poller.scheduler(), address -> probe(poller, address), twins, client::routing);
         this.silentMembers = new UnresponsiveMembers(metrics, poller.scheduler());
         this.deniedMembers = new DeniedMembers(metrics, poller.scheduler());
+    }
+
+    /** Returns an observer that starts from the client's own endpoints, none of which is mapped. */
+    public static MemberObserver of(ClusterClient client, Scheduler scheduler, PeerConnections.Metrics metrics) {
+        EnteredAddresses entered = new EnteredAddresses(client.endpoints(), Map.of());
+        return new MemberObserver(new MemberPoller(client, scheduler), entered, TwinCheck.of(client), metrics);
     }
 
     /**

@@ -23,7 +23,7 @@ public final class AuthClient {
     }
 
     public Reply<Boolean> isEnabled() throws EtcdException, InterruptedException {
-        return failover.execute(Request.get("/v2/auth/enable"), response -> response.object(AuthCodec::enabled));
+        return failover.executeJson(Request.get("/v2/auth/enable"), AuthCodec::enabled);
     }
 
     /** Enables authentication. Rejected if it is already enabled or there is no {@code root} user. */
@@ -38,12 +38,12 @@ public final class AuthClient {
 
     /** All users, in the order of their names. */
     public Reply<List<User>> users() throws EtcdException, InterruptedException {
-        return failover.execute(Request.get("/v2/auth/users"), response -> response.object(AuthCodec::users));
+        return failover.executeJson(Request.get("/v2/auth/users"), AuthCodec::users);
     }
 
     /** Reads a user. Rejected if one of the user's roles does not exist. */
     public Reply<User> user(String name) throws EtcdException, InterruptedException {
-        return failover.execute(Request.get(userPath(name)), response -> response.object(AuthCodec::user));
+        return failover.executeJson(Request.get(userPath(name)), AuthCodec::user);
     }
 
     /**
@@ -52,87 +52,73 @@ public final class AuthClient {
      * @param password not empty
      */
     public Reply<String> putUser(String name, String password) throws EtcdException, InterruptedException {
-        return failover.execute(
-                put(userPath(name), AuthCodec.userWithPassword(name, password)),
-                response -> acknowledged(response, name));
+        return failover.execute(put(userPath(name), AuthCodec.userWithPassword(name, password)), Response::text)
+                .map(_ -> name);
     }
 
     public Reply<String> changePassword(String name, String password) throws EtcdException, InterruptedException {
-        return failover.execute(
-                put(userPath(name), AuthCodec.userWithNewPassword(name, password)),
-                response -> acknowledged(response, name));
+        return failover.execute(put(userPath(name), AuthCodec.userWithNewPassword(name, password)), Response::text)
+                .map(_ -> name);
     }
 
     /** Grants roles, which need not exist. Rejected if the user already has one of them. */
     public Reply<User> grantRoles(String name, List<String> roles) throws EtcdException, InterruptedException {
-        return failover.execute(
-                put(userPath(name), AuthCodec.userWithRoles(name, "grant", roles)),
-                response -> response.object(AuthCodec::user));
+        return failover.executeJson(
+                put(userPath(name), AuthCodec.userWithRoles(name, "grant", roles)), AuthCodec::user);
     }
 
     /** Revokes roles. Rejected if the user lacks one of them. */
     public Reply<User> revokeRoles(String name, List<String> roles) throws EtcdException, InterruptedException {
-        return failover.execute(
-                put(userPath(name), AuthCodec.userWithRoles(name, "revoke", roles)),
-                response -> response.object(AuthCodec::user));
+        return failover.executeJson(
+                put(userPath(name), AuthCodec.userWithRoles(name, "revoke", roles)), AuthCodec::user);
     }
 
     public Reply<String> removeUser(String name) throws EtcdException, InterruptedException {
-        return failover.execute(
-                Request.of(Request.Method.DELETE, userPath(name)), response -> acknowledged(response, name));
+        return failover.execute(Request.of(Request.Method.DELETE, userPath(name)), Response::text)
+                .map(_ -> name);
     }
 
     /** Returns all roles sorted by name, always including {@code root}. */
     public Reply<List<AuthRole>> roles() throws EtcdException, InterruptedException {
-        return failover.execute(Request.get("/v2/auth/roles"), response -> response.object(AuthCodec::roles));
+        return failover.executeJson(Request.get("/v2/auth/roles"), AuthCodec::roles);
     }
 
     public Reply<AuthRole> role(String name) throws EtcdException, InterruptedException {
-        return failover.execute(Request.get(rolePath(name)), response -> response.object(AuthCodec::role));
+        return failover.executeJson(Request.get(rolePath(name)), AuthCodec::role);
     }
 
     /** Creates a role without permissions. Rejected if the role already exists. */
     public Reply<AuthRole> createRole(String name) throws EtcdException, InterruptedException {
-        return failover.execute(
-                put(rolePath(name), AuthCodec.emptyRole(name)), response -> response.object(AuthCodec::role));
+        return failover.executeJson(put(rolePath(name), AuthCodec.emptyRole(name)), AuthCodec::role);
     }
 
     /** Grants permissions. Rejected if the role already has one of them. */
     public Reply<AuthRole> grant(String name, Access access, List<String> patterns)
             throws EtcdException, InterruptedException {
-        return failover.execute(
-                put(rolePath(name), AuthCodec.roleChange(name, "grant", access, patterns)),
-                response -> response.object(AuthCodec::role));
+        return failover.executeJson(
+                put(rolePath(name), AuthCodec.roleChange(name, "grant", access, patterns)), AuthCodec::role);
     }
 
     /** Revokes permissions. Rejected if the role has none of them. */
     public Reply<AuthRole> revoke(String name, Access access, List<String> patterns)
             throws EtcdException, InterruptedException {
-        return failover.execute(
-                put(rolePath(name), AuthCodec.roleChange(name, "revoke", access, patterns)),
-                response -> response.object(AuthCodec::role));
+        return failover.executeJson(
+                put(rolePath(name), AuthCodec.roleChange(name, "revoke", access, patterns)), AuthCodec::role);
     }
 
     /** Deletes a role, but does not remove its name from users' role lists. */
     public Reply<String> removeRole(String name) throws EtcdException, InterruptedException {
-        return failover.execute(
-                Request.of(Request.Method.DELETE, rolePath(name)), response -> acknowledged(response, name));
+        return failover.execute(Request.of(Request.Method.DELETE, rolePath(name)), Response::text)
+                .map(_ -> name);
     }
 
     private Reply<Boolean> switchTo(Request.Method method) throws EtcdException, InterruptedException {
-        return failover.execute(Request.of(method, "/v2/auth/enable"), response -> {
-            response.text();
-            return method == Request.Method.PUT;
-        });
+        return failover.execute(Request.of(method, "/v2/auth/enable"), Response::text)
+                .map(_ -> method == Request.Method.PUT);
     }
 
     private static Request put(String path, String json) {
         return Request.of(Request.Method.PUT, path).json(json);
-    }
-
-    private static String acknowledged(Response response, String name) throws java.io.IOException {
-        response.text();
-        return name;
     }
 
     private static String userPath(String name) {

@@ -1,6 +1,5 @@
 package io.e3fx.client.v2;
 
-import io.e3fx.client.Attempt;
 import io.e3fx.client.EndpointRotation;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
@@ -11,7 +10,6 @@ import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.Watch;
 import io.e3fx.client.tree.WatchStream;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 
 /** A watch over a streaming HTTP response. */
@@ -49,7 +47,7 @@ final class HttpWatchStream implements WatchStream {
             if (isClosedLocally) {
                 return Optional.empty();
             }
-            throw new UnavailableException(List.of(Attempt.of(response.endpoint(), e)), e);
+            throw new UnavailableException(response.endpoint(), e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.e3fx.client.v2;
 
-import io.e3fx.client.Attempt;
 import io.e3fx.client.EndpointRotation;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
@@ -14,7 +13,6 @@ import io.e3fx.client.tree.Watch;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -95,6 +93,6 @@ record LongPoll(Failover failover) {
         if (EndpointRotation.isInterruption(e)) {
             throw EndpointRotation.interruption(e);
         }
-        return new UnavailableException(List.of(Attempt.of(response.endpoint(), e)), e);
+        return new UnavailableException(response.endpoint(), e);
     }
 }

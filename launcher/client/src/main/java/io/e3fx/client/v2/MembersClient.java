@@ -6,6 +6,7 @@ import io.e3fx.client.Reply;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.http.Failover;
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Response;
 import java.net.URI;
 import java.util.List;
 
@@ -30,9 +31,9 @@ public final class MembersClient {
      * @param peerUrls at least one; rejected with HTTP status 409 if one is already in use
      */
     public Reply<Member> add(List<URI> peerUrls) throws EtcdException, InterruptedException {
-        return failover.execute(
+        return failover.executeJson(
                 Request.of(Request.Method.POST, "/v2/members").json(ClusterCodec.peers(peerUrls)),
-                response -> response.object(ClusterCodec::member));
+                ClusterCodec::member);
     }
 
     /**
@@ -43,10 +44,9 @@ public final class MembersClient {
      */
     public Reply<String> update(String id, List<URI> peerUrls) throws EtcdException, InterruptedException {
         return failover.execute(
-                Request.of(Request.Method.PUT, "/v2/members/" + id).json(ClusterCodec.peers(peerUrls)), response -> {
-                    response.text();
-                    return id;
-                });
+                        Request.of(Request.Method.PUT, "/v2/members/" + id).json(ClusterCodec.peers(peerUrls)),
+                        Response::text)
+                .map(_ -> id);
     }
 
     /**
@@ -56,9 +56,9 @@ public final class MembersClient {
      */
     public Reply<String> remove(String id) throws EtcdException, InterruptedException {
         return failover.execute(
-                Request.of(Request.Method.DELETE, "/v2/members/" + id), status -> status == GONE, response -> {
-                    response.text();
-                    return id;
-                });
+                        Request.of(Request.Method.DELETE, "/v2/members/" + id),
+                        status -> status == GONE,
+                        Response::text)
+                .map(_ -> id);
     }
 }

@@ -152,12 +152,10 @@ public final class V2Client implements ClusterClient {
     @Override
     public Reply<Boolean> exists(KeyRange range) throws EtcdException, InterruptedException {
         return failover.execute(
-                Request.ofDirectory(Request.Method.HEAD, requestPath(V2Names.directory(range))),
-                status -> status == NOT_FOUND,
-                response -> {
-                    response.text();
-                    return response.isSuccess();
-                });
+                        Request.ofDirectory(Request.Method.HEAD, requestPath(V2Names.directory(range))),
+                        status -> status == NOT_FOUND,
+                        Response::raw)
+                .map(RawReply::isSuccess);
     }
 
     @Override
@@ -321,7 +319,7 @@ public final class V2Client implements ClusterClient {
 
     @Override
     public Reply<List<Member>> members() throws EtcdException, InterruptedException {
-        return failover.execute(Request.get("/v2/members"), response -> response.object(ClusterCodec::members));
+        return failover.executeJson(Request.get("/v2/members"), ClusterCodec::members);
     }
 
     /** Returns the leader; absent if no responding member knows one. */
@@ -361,28 +359,22 @@ public final class V2Client implements ClusterClient {
 
     @Override
     public Reply<MemberStats> stats() throws EtcdException, InterruptedException {
-        return failover.execute(Request.get("/v2/stats/self"), response -> response.object(ClusterCodec::stats));
+        return failover.executeJson(Request.get("/v2/stats/self"), ClusterCodec::stats);
     }
 
     /** Returns the version of the responding member. */
     public Reply<ServerVersion> version() throws EtcdException, InterruptedException {
-        return failover.execute(Request.get("/version"), response -> response.object(ClusterCodec::version));
+        return failover.executeJson(Request.get("/version"), ClusterCodec::version);
     }
 
     /** Checks whether the responding member is connected to a leader. Ignores NOSPACE, which does not affect v2. */
     public Reply<Health> health() throws EtcdException, InterruptedException {
-        return failover.execute(
-                Request.get("/health").query("exclude", "NOSPACE"), status -> status == UNAVAILABLE, response -> {
-                    response.text();
-                    return response.isSuccess() ? Health.HEALTHY : Health.UNHEALTHY;
-                });
+        return healthReply().map(reply -> reply.isSuccess() ? Health.HEALTHY : Health.UNHEALTHY);
     }
 
     /** Whether an e3fx member is ready and has a quorum, regardless of active alarms. */
     public boolean isReady() throws EtcdException, InterruptedException {
-        Request health = Request.get("/health").query("exclude", "NOSPACE");
-        String verdict = failover.execute(health, status -> status == UNAVAILABLE, Response::text)
-                .value();
+        String verdict = healthReply().value().body();
         if (verdict.contains("ALARM")) {
             // An alarm makes /health fail even if the member has a quorum, so ask /readyz instead. /readyz is only the
             // fallback because it blocks while there is no leader.
@@ -392,6 +384,11 @@ public final class V2Client implements ClusterClient {
                     .startsWith("ok");
         }
         return verdict.contains("\"true\"");
+    }
+
+    private Reply<RawReply> healthReply() throws EtcdException, InterruptedException {
+        Request health = Request.get("/health").query("exclude", "NOSPACE");
+        return failover.execute(health, status -> status == UNAVAILABLE, Response::raw);
     }
 
     @Override

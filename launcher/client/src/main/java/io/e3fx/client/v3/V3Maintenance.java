@@ -1,6 +1,5 @@
 package io.e3fx.client.v3;
 
-import io.e3fx.client.Attempt;
 import io.e3fx.client.EndpointRotation;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.UnavailableException;
@@ -165,15 +164,11 @@ final class V3Maintenance implements Maintenance {
         try {
             return response.next();
         } catch (GrpcException rejection) {
-            throw unavailable(member, new IOException(rejection.text(), rejection));
+            throw new UnavailableException(member, new IOException(rejection.text(), rejection));
         } catch (InterruptedIOException e) {
             throw EndpointRotation.interruption(e);
         } catch (IOException e) {
-            throw unavailable(member, e);
+            throw new UnavailableException(member, e);
         }
-    }
-
-    private static UnavailableException unavailable(Endpoint member, IOException failure) {
-        return new UnavailableException(List.of(Attempt.of(member, failure)), failure);
     }
 }

@@ -1,11 +1,11 @@
 package io.e3fx.client.http;
 
-import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.FakeMember;
 import io.e3fx.client.OutcomeUnknownException;
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.v2.Clients;
 import io.e3fx.client.v2.V2Client;
 import java.util.List;
@@ -35,8 +35,7 @@ class RequestTest {
                 .form("value", "x=1&y\n+\u00fc\ud83d\ude00")
                 .form("ttl", "5");
 
-        assertThat(Request.parse("PUT", request.target(), request.bodyText()))
-                .isEqualTo(request);
+        assertThat(Request.parse("PUT", request.target(), request.bodyText())).isEqualTo(request);
     }
 
     @Test
@@ -51,9 +50,9 @@ class RequestTest {
     void rejectsInvalidUtf8AndUnsupportedMethod() {
         assertThatThrownBy(() -> Request.parse("GET", "/v2/keys/%FF", Optional.empty()))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> Request.parse("PATCH", "/v2/keys/a", Optional.empty())).isInstanceOf(IllegalArgumentException.class);
-        assertThat(Request.parse("GET", "/v2/keys/%ef%bf%bd", Optional.empty())
-                        .path())
+        assertThatThrownBy(() -> Request.parse("PATCH", "/v2/keys/a", Optional.empty()))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThat(Request.parse("GET", "/v2/keys/%ef%bf%bd", Optional.empty()).path())
                 .isEqualTo("/v2/keys/\uFFFD");
     }
 

@@ -28,14 +28,10 @@ public final class KubernetesObject {
     static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
     private static final String MASK = "***";
 
-    private final String apiVersion;
-    private final String kind;
     private final StoredObject stored;
 
     private KubernetesObject(StoredObject stored) {
         this.stored = stored;
-        apiVersion = stored.apiVersion();
-        kind = stored.kind();
     }
 
     /** Whether the value starts with the magic bytes of the protobuf form. */
@@ -61,12 +57,12 @@ public final class KubernetesObject {
 
     /** The kind and API version, such as {@code Deployment (apps/v1)}. */
     public String summary() {
-        return kind + " (" + apiVersion + ")";
+        return stored.kind() + " (" + stored.apiVersion() + ")";
     }
 
     /** Whether this is a Secret, whose data is masked by default. */
     public boolean isSecret() {
-        return kind.equals("Secret") && apiVersion.equals("v1");
+        return stored.kind().equals("Secret") && stored.apiVersion().equals("v1");
     }
 
     /**
@@ -119,7 +115,8 @@ public final class KubernetesObject {
         } catch (UndecodableException _) {
             String mask = stored.equals(other.stored) ? MASK : MASK + marker;
             return isMasked
-                    ? Optional.of(writer.apply(Map.of("apiVersion", apiVersion, "kind", kind, "undecodable", mask)))
+                    ? Optional.of(writer.apply(
+                            Map.of("apiVersion", stored.apiVersion(), "kind", stored.kind(), "undecodable", mask)))
                     : Optional.empty();
         }
     }

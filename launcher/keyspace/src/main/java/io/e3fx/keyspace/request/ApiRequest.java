@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.request;
 
-import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.kv.EventType;
 import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.text.GoFormat;

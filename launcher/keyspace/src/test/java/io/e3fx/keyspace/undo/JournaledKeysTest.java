@@ -1,6 +1,5 @@
 package io.e3fx.keyspace.undo;
 
-import io.e3fx.client.http.Request.Method;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.ReadBounds;

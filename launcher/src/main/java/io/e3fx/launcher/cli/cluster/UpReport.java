@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cli.cluster;
 
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
@@ -32,12 +33,10 @@ import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.Quorum;
 import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
@@ -417,14 +416,11 @@ public final class UpReport implements ClusterListener {
     }
 
     private static String v3Put(Shell shell, List<String> curl, Endpoint member) {
-        String body = "{\"key\":\"" + base64("foo") + "\",\"value\":\"" + base64("Hello foo") + "\"}";
+        String body = "{\"key\":\"" + Bytes.of("foo").base64() + "\",\"value\":\""
+                + Bytes.of("Hello foo").base64() + "\"}";
         return "  "
                 + shell.line(Stream.concat(curl.stream(), Stream.of(member + "/v3/kv/put", "-d", body))
                         .toList());
-    }
-
-    private static String base64(String text) {
-        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Waits briefly and returns whether this process is shutting down, in which case member exits are expected. */

@@ -81,16 +81,12 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
         for (MemberLayout member : members) {
             String log = Quoting.sh(member.logFile().toString());
             lines.add("# " + member.name() + ", " + member.endpoint());
-            lines.add(shLine(member) + " </dev/null >>" + log + " 2>&1 &");
+            lines.add(Shell.SH.line(command(member)) + " </dev/null >>" + log + " 2>&1 &");
             lines.add("pids=\"$pids $!\"");
         }
         lines.add("");
         lines.add("wait");
         return lines;
-    }
-
-    private String shLine(MemberLayout member) {
-        return command(member).stream().map(Quoting::sh).collect(Collectors.joining(" "));
     }
 
     private List<String> powershell() {
@@ -119,7 +115,7 @@ public record Ejection(ClusterLayout cluster, List<MemberLayout> members, NodeRu
         List<String> lines = new ArrayList<>(heading("For foreman, goreman, overmind and the like."));
         Set<String> names = new HashSet<>();
         for (MemberLayout member : members) {
-            lines.add(processName(member.name(), names) + ": " + shLine(member));
+            lines.add(processName(member.name(), names) + ": " + Shell.SH.line(command(member)));
         }
         return lines;
     }

@@ -210,15 +210,8 @@ public final class ExportCommand extends Subcommand {
                             "this file may lack most of the namespace: read the warning above before you apply it");
                 }
             }
-        } catch (EtcdException e) {
-            throw failed(
-                    e.is(EtcdException.Reason.NOT_FOUND)
-                            ? "no key is at or below " + path
-                            : CommandFailure.describe(e));
-        } catch (IOException e) {
-            throw failed(ClusterException.reason(e));
-        } catch (UncheckedIOException e) {
-            throw failed(CommandFailure.describe(e));
+        } catch (EtcdException | IOException | UncheckedIOException e) {
+            throw failed(reason(e, "no key is at or below " + path));
         }
     }
 
@@ -304,13 +297,8 @@ public final class ExportCommand extends Subcommand {
                     printImportPrefix();
                 }
             }
-        } catch (EtcdException e) {
-            throw failed(
-                    e.is(EtcdException.Reason.NOT_FOUND) ? "no key starts with " + start : CommandFailure.describe(e));
-        } catch (IOException e) {
-            throw failed(ClusterException.reason(e));
-        } catch (UncheckedIOException e) {
-            throw failed(CommandFailure.describe(e));
+        } catch (EtcdException | IOException | UncheckedIOException e) {
+            throw failed(reason(e, "no key starts with " + start));
         }
     }
 
@@ -393,6 +381,14 @@ public final class ExportCommand extends Subcommand {
         } catch (UncheckedIOException e) {
             throw new CommandFailure("the export is incomplete: " + CommandFailure.describe(e));
         }
+    }
+
+    private static String reason(Exception failure, String ifNotFound) {
+        return switch (failure) {
+            case EtcdException e when e.is(EtcdException.Reason.NOT_FOUND) -> ifNotFound;
+            case IOException e -> ClusterException.reason(e);
+            default -> CommandFailure.describe(failure);
+        };
     }
 
     private static CommandFailure failed(String reason) {

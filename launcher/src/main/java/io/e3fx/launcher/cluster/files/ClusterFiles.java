@@ -60,22 +60,14 @@ public final class ClusterFiles {
     private final Path state;
     private final Path stateBackup;
     private final Path processes;
-    private final Path detachedMarker;
     private final Path owner;
-    private final Path commandPortFile;
-    private final Path lock;
-    private final Path initialSnapshot;
 
     public ClusterFiles(Path folder) {
         this.folder = folder;
         this.state = folder.resolve("cluster.json");
         this.stateBackup = folder.resolve("cluster.json.copy");
         this.processes = folder.resolve("processes.json");
-        this.detachedMarker = folder.resolve("stay");
         this.owner = folder.resolve("owner");
-        this.commandPortFile = folder.resolve("orders");
-        this.lock = folder.resolve("lock");
-        this.initialSnapshot = folder.resolve("initial.snap");
     }
 
     public Path folder() {
@@ -88,11 +80,11 @@ public final class ClusterFiles {
     }
 
     public Path lock() {
-        return lock;
+        return folder.resolve("lock");
     }
 
     public Path detachedMarker() {
-        return detachedMarker;
+        return folder.resolve("stay");
     }
 
     public Path seedingMarker() {
@@ -124,11 +116,11 @@ public final class ClusterFiles {
     }
 
     public Path initialSnapshot() {
-        return initialSnapshot;
+        return folder.resolve("initial.snap");
     }
 
     public Path commandPortFile() {
-        return commandPortFile;
+        return folder.resolve("orders");
     }
 
     public Path relayPortFile() {
@@ -237,16 +229,17 @@ public final class ClusterFiles {
 
     /** Returns whether the cluster is detached, so that the members outlive their owner. */
     public boolean isDetached() {
-        return Files.exists(detachedMarker);
+        return Files.exists(detachedMarker());
     }
 
     public void markDetached() throws IOException {
         AtomicFile.write(
-                detachedMarker, "While this file exists, the members keep running after their owner process exits.\n");
+                detachedMarker(),
+                "While this file exists, the members keep running after their owner process exits.\n");
     }
 
     public void clearDetached() throws IOException {
-        Files.deleteIfExists(detachedMarker);
+        Files.deleteIfExists(detachedMarker());
     }
 
     /** Records this process as the owner, for other processes that find the cluster locked. */

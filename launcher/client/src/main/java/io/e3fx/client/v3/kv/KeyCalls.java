@@ -1,9 +1,9 @@
 package io.e3fx.client.v3.kv;
 
-import io.e3fx.client.http.Request.Method;
 import com.google.protobuf.Message;
 import io.e3fx.client.Key;
 import io.e3fx.client.http.Request;
+import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.v3.rpc.ByteRange;

@@ -1,7 +1,6 @@
 package io.e3fx.client.v3.range;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.client.Attempt;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
@@ -217,7 +216,7 @@ public final class PastChanges {
 
     private static UnavailableException endedEarly(RangeWatch stream) {
         IOException end = new EOFException("the history ended early");
-        return new UnavailableException(List.of(Attempt.of(stream.start().endpoint(), end)), end);
+        return new UnavailableException(stream.start().endpoint(), end);
     }
 
     /**

@@ -156,7 +156,7 @@ public final class RangeWatch implements AutoCloseable {
             if (isClosedLocally) {
                 return Optional.empty();
             }
-            throw new UnavailableException(List.of(Attempt.of(endpoint, e)), e);
+            throw new UnavailableException(endpoint, e);
         }
     }
 

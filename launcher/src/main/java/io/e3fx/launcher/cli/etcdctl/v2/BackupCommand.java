@@ -3,7 +3,6 @@ package io.e3fx.launcher.cli.etcdctl.v2;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -11,9 +10,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code e3fx ctl backup}: not supported. Accepts etcdctl's options, but always fails and suggests an alternative. */
 @Command(name = "backup", description = "Not supported: use 'e3fx save', or copy a stopped member's data directory.")
-final class BackupCommand implements Callable<Integer> {
-
-    private final CtlCommand ctl;
+final class BackupCommand extends CtlSubcommand {
 
     @SuppressWarnings("UnusedVariable")
     @Option(
@@ -30,7 +27,7 @@ final class BackupCommand implements Callable<Integer> {
     private List<String> arguments = new ArrayList<>();
 
     BackupCommand(CtlCommand ctl) {
-        this.ctl = ctl;
+        super(ctl);
     }
 
     @Override

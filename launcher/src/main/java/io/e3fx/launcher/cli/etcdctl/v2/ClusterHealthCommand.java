@@ -15,7 +15,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,11 +25,9 @@ import picocli.CommandLine.Parameters;
         name = "cluster-health",
         description = "Check the health of each member; exit with status 5 if any is unhealthy.",
         footer = {"", "Examples:", "  e3fx ctl cluster-health", "  e3fx ctl cluster-health -f"})
-final class ClusterHealthCommand implements Callable<Integer> {
+final class ClusterHealthCommand extends CtlSubcommand {
 
     private static final Duration PAUSE = Duration.ofSeconds(10);
-
-    private final CtlCommand ctl;
 
     @Option(
             names = {"-f", "--forever"},
@@ -42,7 +39,7 @@ final class ClusterHealthCommand implements Callable<Integer> {
     private List<String> arguments = List.of();
 
     ClusterHealthCommand(CtlCommand ctl) {
-        this.ctl = ctl;
+        super(ctl);
     }
 
     @Override

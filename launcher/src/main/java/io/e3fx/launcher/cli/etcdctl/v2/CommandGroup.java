@@ -3,7 +3,6 @@ package io.e3fx.launcher.cli.etcdctl.v2;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -11,15 +10,13 @@ import picocli.CommandLine.Spec;
 
 /** A command such as {@code ctl user}, which only has subcommands and otherwise prints its help. */
 @Command(synopsisSubcommandLabel = "COMMAND")
-abstract class CommandGroup implements Callable<Integer> {
-
-    final CtlCommand ctl;
+abstract class CommandGroup extends CtlSubcommand {
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     CommandGroup(CtlCommand ctl) {
-        this.ctl = ctl;
+        super(ctl);
     }
 
     @Override

@@ -29,7 +29,7 @@ public final class Ctl {
         line.addSubcommand(new UpdateCommand(ctl));
         line.addSubcommand(new RmCommand(ctl));
         for (DirectoryCommand.Kind kind : DirectoryCommand.Kind.values()) {
-            line.addSubcommand(kind.commandName(), directory(ctl, kind));
+            line.addSubcommand(DirectoryCommand.commandLine(ctl, kind));
         }
         line.addSubcommand(new RmdirCommand(ctl));
         line.addSubcommand(new WatchCommand(ctl));
@@ -58,12 +58,5 @@ public final class Ctl {
         return problem instanceof CommandLine.UnmatchedArgumentException
                 ? CtlExitCode.UNKNOWN_COMMAND
                 : CtlExitCode.BAD_ARGUMENTS;
-    }
-
-    private static CommandLine directory(CtlCommand ctl, DirectoryCommand.Kind kind) {
-        CommandLine line = new CommandLine(new DirectoryCommand(ctl, kind));
-        line.getCommandSpec().name(kind.commandName());
-        line.getCommandSpec().usageMessage().description(kind.description()).footer("", "Examples:", kind.example());
-        return line;
     }
 }

@@ -8,7 +8,6 @@ import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import io.e3fx.launcher.cli.etcdctl.v2.session.Output;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -25,9 +24,7 @@ import picocli.CommandLine.Parameters;
             "  e3fx ctl ls",
             "  e3fx ctl ls -r -p --sort /config"
         })
-final class CtlLsCommand implements Callable<Integer> {
-
-    private final CtlCommand ctl;
+final class CtlLsCommand extends CtlSubcommand {
 
     @Option(names = "--sort", description = "Sort by key.")
     private boolean sort;
@@ -49,7 +46,7 @@ final class CtlLsCommand implements Callable<Integer> {
     private List<String> arguments = new ArrayList<>();
 
     CtlLsCommand(CtlCommand ctl) {
-        this.ctl = ctl;
+        super(ctl);
     }
 
     @Override

@@ -4,53 +4,37 @@ import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.Locale;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code e3fx ctl mkdir|setdir|updatedir KEY}: the three ways to write a directory. Prints nothing. */
 @Command
-final class DirectoryCommand implements Callable<Integer> {
+final class DirectoryCommand extends CtlSubcommand {
 
     enum Kind {
         MKDIR(
-                "mkdir",
                 "Create a directory; fails if a key or directory with that name exists.",
                 "  e3fx ctl mkdir --ttl 60 /sessions"),
         SETDIR(
-                "setdir",
                 "Create a directory, replacing a key with that name; fails if the directory exists.",
                 "  e3fx ctl setdir /config"),
         UPDATEDIR(
-                "updatedir",
                 "Set the TTL of a directory, or clear it if --ttl is omitted.",
                 "  e3fx ctl updatedir --ttl 60 /sessions");
 
-        private final String commandName;
         private final String description;
         private final String example;
 
-        Kind(String commandName, String description, String example) {
-            this.commandName = commandName;
+        Kind(String description, String example) {
+
             this.description = description;
             this.example = example;
         }
-
-        String commandName() {
-            return commandName;
-        }
-
-        String description() {
-            return description;
-        }
-
-        String example() {
-            return example;
-        }
     }
 
-    private final CtlCommand ctl;
     private final Kind kind;
 
     @Mixin
@@ -59,9 +43,17 @@ final class DirectoryCommand implements Callable<Integer> {
     @Parameters(paramLabel = "KEY", hideParamSyntax = true, description = "The directory.")
     private List<String> arguments = new ArrayList<>();
 
-    DirectoryCommand(CtlCommand ctl, Kind kind) {
-        this.ctl = ctl;
+    private DirectoryCommand(CtlCommand ctl, Kind kind) {
+        super(ctl);
         this.kind = kind;
+    }
+
+    /** Returns the command of this kind, with its name and help. */
+    static CommandLine commandLine(CtlCommand ctl, Kind kind) {
+        CommandLine line = new CommandLine(new DirectoryCommand(ctl, kind));
+        line.getCommandSpec().name(kind.name().toLowerCase(Locale.ROOT));
+        line.getCommandSpec().usageMessage().description(kind.description).footer("", "Examples:", kind.example);
+        return line;
     }
 
     @Override

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "  e3fx ctl exec-watch /config -- systemctl reload nginx",
             "  e3fx ctl exec-watch -r /jobs -- sh -c 'echo $ETCD_WATCH_ACTION $ETCD_WATCH_KEY'"
         })
-final class ExecWatchCommand implements Callable<Integer> {
+final class ExecWatchCommand extends CtlSubcommand {
 
     static final String NAME = "exec-watch";
 
@@ -42,7 +41,6 @@ final class ExecWatchCommand implements Callable<Integer> {
      */
     static final int MAX_RUNNING = 64;
 
-    private final CtlCommand ctl;
     private final Semaphore permits = new Semaphore(MAX_RUNNING);
 
     @Mixin
@@ -55,7 +53,7 @@ final class ExecWatchCommand implements Callable<Integer> {
     private List<String> arguments = new ArrayList<>();
 
     ExecWatchCommand(CtlCommand ctl) {
-        this.ctl = ctl;
+        super(ctl);
     }
 
     @Override

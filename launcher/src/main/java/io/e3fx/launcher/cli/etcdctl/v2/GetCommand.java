@@ -8,7 +8,6 @@ import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import io.e3fx.launcher.cli.etcdctl.v2.session.Output;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -18,9 +17,7 @@ import picocli.CommandLine.Parameters;
         name = "get",
         description = "Print the value of a key.",
         footer = {"", "Examples:", "  e3fx ctl get /greeting", "  e3fx ctl -o extended get --quorum /greeting"})
-final class GetCommand implements Callable<Integer> {
-
-    private final CtlCommand ctl;
+final class GetCommand extends CtlSubcommand {
 
     @Option(names = "--sort", description = "Sort the result; has no effect on a single key.")
     private boolean sort;
@@ -34,7 +31,7 @@ final class GetCommand implements Callable<Integer> {
     private List<String> arguments = new ArrayList<>();
 
     GetCommand(CtlCommand ctl) {
-        this.ctl = ctl;
+        super(ctl);
     }
 
     @Override

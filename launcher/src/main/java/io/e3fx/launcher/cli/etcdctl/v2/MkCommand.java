@@ -4,7 +4,6 @@ import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,9 +17,7 @@ import picocli.CommandLine.Parameters;
             "If VALUE is omitted, it is read from standard input."
         },
         footer = {"", "Examples:", "  e3fx ctl mk /locks/job me", "  e3fx ctl mk --in-order /queue task"})
-final class MkCommand implements Callable<Integer> {
-
-    private final CtlCommand ctl;
+final class MkCommand extends CtlSubcommand {
 
     @Option(
             names = "--in-order",
@@ -34,7 +31,7 @@ final class MkCommand implements Callable<Integer> {
     private List<String> arguments = new ArrayList<>();
 
     MkCommand(CtlCommand ctl) {
-        this.ctl = ctl;
+        super(ctl);
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,9 +27,7 @@ import picocli.CommandLine.Parameters;
             "  e3fx ctl rm -r /config",
             "  e3fx ctl rm --with-value me /locks/job"
         })
-final class RmCommand implements Callable<Integer> {
-
-    private final CtlCommand ctl;
+final class RmCommand extends CtlSubcommand {
 
     @Option(names = "--dir", description = "Also remove an empty directory.")
     private boolean dir;
@@ -54,7 +51,7 @@ final class RmCommand implements Callable<Integer> {
     private List<String> arguments = new ArrayList<>();
 
     RmCommand(CtlCommand ctl) {
-        this.ctl = ctl;
+        super(ctl);
     }
 
     @Override

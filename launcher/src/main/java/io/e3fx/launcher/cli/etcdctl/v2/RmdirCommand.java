@@ -4,7 +4,6 @@ import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -13,15 +12,13 @@ import picocli.CommandLine.Parameters;
         name = "rmdir",
         description = "Remove an empty directory, or a key.",
         footer = {"", "Examples:", "  e3fx ctl rmdir /sessions"})
-final class RmdirCommand implements Callable<Integer> {
-
-    private final CtlCommand ctl;
+final class RmdirCommand extends CtlSubcommand {
 
     @Parameters(paramLabel = "KEY", hideParamSyntax = true, description = "The directory.")
     private List<String> arguments = new ArrayList<>();
 
     RmdirCommand(CtlCommand ctl) {
-        this.ctl = ctl;
+        super(ctl);
     }
 
     @Override

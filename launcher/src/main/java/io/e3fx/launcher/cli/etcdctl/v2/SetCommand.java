@@ -7,7 +7,6 @@ import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,9 +26,7 @@ import picocli.CommandLine.Parameters;
             "  e3fx ctl set --swap-with-value Hello /greeting Bye",
             "  e3fx ctl set -- /minus -1"
         })
-final class SetCommand implements Callable<Integer> {
-
-    private final CtlCommand ctl;
+final class SetCommand extends CtlSubcommand {
 
     @Mixin
     private TtlOption time = new TtlOption();
@@ -48,7 +45,7 @@ final class SetCommand implements Callable<Integer> {
     private List<String> arguments = new ArrayList<>();
 
     SetCommand(CtlCommand ctl) {
-        this.ctl = ctl;
+        super(ctl);
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -18,9 +17,7 @@ import picocli.CommandLine.Parameters;
                     + " existing TTL is cleared."
         },
         footer = {"", "Examples:", "  e3fx ctl update /greeting 'Good morning'"})
-final class UpdateCommand implements Callable<Integer> {
-
-    private final CtlCommand ctl;
+final class UpdateCommand extends CtlSubcommand {
 
     @Mixin
     private TtlOption time = new TtlOption();
@@ -29,7 +26,7 @@ final class UpdateCommand implements Callable<Integer> {
     private List<String> arguments = new ArrayList<>();
 
     UpdateCommand(CtlCommand ctl) {
-        this.ctl = ctl;
+        super(ctl);
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.e3fx.launcher.cli.etcdctl.v2.session.Output;
 import io.e3fx.launcher.cli.etcdctl.v2.session.UntilInterrupted;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,9 +27,7 @@ import picocli.CommandLine.Parameters;
             "  e3fx ctl watch -f -r /",
             "  e3fx ctl watch --after-index 41 /greeting"
         })
-final class WatchCommand implements Callable<Integer> {
-
-    private final CtlCommand ctl;
+final class WatchCommand extends CtlSubcommand {
 
     @Option(
             names = {"-f", "--forever"},
@@ -44,7 +41,7 @@ final class WatchCommand implements Callable<Integer> {
     private List<String> arguments = new ArrayList<>();
 
     WatchCommand(CtlCommand ctl) {
-        this.ctl = ctl;
+        super(ctl);
     }
 
     @Override

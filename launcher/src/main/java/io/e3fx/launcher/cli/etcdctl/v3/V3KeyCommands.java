@@ -142,10 +142,9 @@ final class V3KeyCommands {
 
     static void compact(V3Session session) throws EtcdException, V3CommandException, InterruptedException {
         V3Arguments arguments = session.arguments();
-        String revision =
-                arguments.positionals(1, "compaction command needs 1 argument").getFirst();
+        String revision = arguments.positional("compaction command needs 1 argument");
         if (!revision.matches("-?[0-9]{1,18}")) {
-            throw new V3CommandException("strconv.ParseInt: parsing \"" + revision + "\": invalid syntax");
+            throw new V3CommandException(V3LeaseCommands.syntaxError("ParseInt", revision));
         }
         session.send(
                 V3Method.COMPACT,

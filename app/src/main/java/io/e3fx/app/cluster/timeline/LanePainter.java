@@ -1,7 +1,6 @@
 package io.e3fx.app.cluster.timeline;
 
 import io.e3fx.app.cluster.timeline.History.Lane;
-import io.e3fx.app.cluster.timeline.Palette.Ink;
 import io.e3fx.app.cluster.timeline.TimelineEvent.Elected;
 import io.e3fx.app.cluster.timeline.TimelineEvent.WriteGap;
 import io.e3fx.app.cluster.timeline.Track.Span;

@@ -1,6 +1,5 @@
 package io.e3fx.app.cluster.timeline;
 
-import io.e3fx.app.cluster.timeline.Palette.Ink;
 import io.e3fx.app.cluster.timeline.Track.Span;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.e3fx.app.cluster.timeline;
 
-import io.e3fx.app.cluster.timeline.Palette.Ink;
+import io.e3fx.app.ui.Palette;
 import javafx.geometry.VPos;
 import javafx.scene.canvas.GraphicsContext;
 
 /** Drawing operations in the colours and font of a palette. */
-record Pen(GraphicsContext graphics, Palette palette) {
+record Pen(GraphicsContext graphics, Palette<Ink> palette) {
 
     /** The font size in pixels. The chart's layout scales with it. */
     double em() {
@@ -13,7 +13,7 @@ record Pen(GraphicsContext graphics, Palette palette) {
     }
 
     double width(String text) {
-        return palette.width(text);
+        return palette.measure(text).getWidth();
     }
 
     void fill(Ink ink, double left, double top, double width, double height) {

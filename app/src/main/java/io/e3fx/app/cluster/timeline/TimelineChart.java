@@ -1,7 +1,7 @@
 package io.e3fx.app.cluster.timeline;
 
-import io.e3fx.app.cluster.timeline.Palette.Ink;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Palette;
 import io.e3fx.app.ui.Texts;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +41,7 @@ public final class TimelineChart extends Region {
     private final TimelineTexts texts;
     private final Kind kind;
     private final Canvas canvas = new Canvas();
-    private final Palette palette = new Palette(this::invalidate);
+    private final Palette<Ink> palette = new Palette<>(List.of(Ink.values()), this::invalidate);
     private final ObjectProperty<Duration> range = new SimpleObjectProperty<>(Duration.ofMinutes(1));
     private final ObjectProperty<Optional<Instant>> marked = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Metric.Charts> charts = new SimpleObjectProperty<>(Metric.Charts.STATUS);

@@ -1,6 +1,7 @@
 package io.e3fx.app.cluster.usage;
 
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.Palette;
 import io.e3fx.client.Bytes;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.usage.UsageNode;
@@ -24,7 +25,6 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
-import javafx.scene.text.Text;
 
 /**
  * A treemap of the two levels below the prefix that is selected in the tree. Clicking a tile selects it in the tree and
@@ -42,12 +42,7 @@ final class TreemapPane extends BorderPane {
     private final Label path = Nodes.label("", "section-title");
     private final Button up;
     private final Tooltip tooltip = new Tooltip();
-    private final Text textInk = ink("text");
-    private final Text gapInk = ink("gap");
-    private final List<Text> prefixInks =
-            IntStream.range(0, COLOURS).mapToObj(i -> ink("prefix-" + i)).toList();
-    private final Text otherInk = ink("other");
-    private final Text ruler = new Text();
+    private final Palette<String> palette = new Palette<>(inks(), this::draw);
 
     /** The children of {@link #shown}, largest first. */
     private List<Placed> outer = List.of();
@@ -85,22 +80,13 @@ final class TreemapPane extends BorderPane {
         Tooltip.install(canvas, tooltip);
         canvas.focusedProperty().subscribe((_, _) -> draw());
         area.layoutBoundsProperty().subscribe((_, _) -> draw());
-        for (Text ink : Stream.concat(Stream.of(textInk, gapInk, otherInk), prefixInks.stream())
-                .toList()) {
-            ink.fillProperty().subscribe((_, _) -> draw());
-            area.getChildren().add(ink);
-        }
-        textInk.fontProperty().subscribe((_, _) -> draw());
+        area.getChildren().add(palette);
         tree.getSelectionModel().selectedItemProperty().subscribe(item -> show(item == null ? shown : item));
     }
 
-    /** An invisible node through which the canvas gets a colour from the style sheet. */
-    private static Text ink(String name) {
-        Text ink = new Text();
-        ink.getStyleClass().add("ink-" + name);
-        ink.setVisible(false);
-        ink.setManaged(false);
-        return ink;
+    private static List<String> inks() {
+        Stream<String> prefixes = IntStream.range(0, COLOURS).mapToObj(i -> "prefix-" + i);
+        return Stream.concat(Stream.of("text", "gap", "other"), prefixes).toList();
     }
 
     private void show(TreeItem<UsageNode> selected) {
@@ -176,15 +162,14 @@ final class TreemapPane extends BorderPane {
         canvas.setHeight(area.getHeight());
         GraphicsContext pen = canvas.getGraphicsContext2D();
         pen.clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
-        pen.setFont(textInk.getFont());
+        pen.setFont(palette.font());
         pen.setTextBaseline(VPos.TOP);
-        ruler.setFont(textInk.getFont());
-        double headHeight = ruler.getLayoutBounds().getHeight() + 2 * PADDING;
+        double headHeight = palette.measure("").getHeight() + 2 * PADDING;
         outer = place(shown, new Tile(0, 0, Math.max(1, area.getWidth()), Math.max(1, area.getHeight())));
         inner.clear();
         for (int rank = 0; rank < outer.size(); rank++) {
             Placed placed = outer.get(rank);
-            Text ink = prefixInks.get(rank % COLOURS);
+            String ink = "prefix-" + rank % COLOURS;
             Tile tile = placed.tile;
             boolean isOpen = !placed.item.isLeaf() && tile.width() > MIN_LABEL_WIDTH && tile.height() > 2 * headHeight;
             paint(pen, placed, ink, headHeight);
@@ -210,25 +195,25 @@ final class TreemapPane extends BorderPane {
         canvas.setAccessibleText(texts.get("treemap", texts.details(current.item.getValue())));
         if (canvas.isFocused() || current.item.equals(tree.getSelectionModel().getSelectedItem())) {
             Tile tile = current.tile;
-            pen.setStroke(textInk.getFill());
+            pen.setStroke(palette.paint("text"));
             pen.setLineWidth(2);
             pen.strokeRect(tile.x() + 1, tile.y() + 1, Math.max(1, tile.width() - 2), Math.max(1, tile.height() - 2));
         }
     }
 
-    private void paint(GraphicsContext pen, Placed placed, Text ink, double headHeight) {
+    private void paint(GraphicsContext pen, Placed placed, String ink, double headHeight) {
         Tile tile = placed.tile;
         UsageNode node = placed.item.getValue();
-        pen.setFill((node.kind() == UsageNode.Kind.OTHER ? otherInk : ink).getFill());
+        pen.setFill(palette.paint(node.kind() == UsageNode.Kind.OTHER ? "other" : ink));
         pen.fillRect(tile.x(), tile.y(), tile.width(), tile.height());
-        pen.setStroke(gapInk.getFill());
+        pen.setStroke(palette.paint("gap"));
         pen.setLineWidth(1);
         pen.strokeRect(tile.x(), tile.y(), tile.width(), tile.height());
         if (tile.width() > MIN_LABEL_WIDTH && tile.height() > headHeight) {
             String name = tree.name(placed.item);
             String whole = name + "  " + Sizes.text(node.totalBytes());
             double maxWidth = tile.width() - 2 * PADDING;
-            pen.setFill(textInk.getFill());
+            pen.setFill(palette.paint("text"));
             pen.fillText(
                     width(whole) <= maxWidth ? whole : shortened(name, maxWidth),
                     tile.x() + PADDING,
@@ -247,7 +232,6 @@ final class TreemapPane extends BorderPane {
     }
 
     private double width(String text) {
-        ruler.setText(text);
-        return ruler.getLayoutBounds().getWidth();
+        return palette.measure(text).getWidth();
     }
 }

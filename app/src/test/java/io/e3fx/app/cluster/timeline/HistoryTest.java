@@ -93,9 +93,9 @@ class HistoryTest {
         poll(2_000, 2, 1, LEADER, ObservedState.UNREACHABLE, DOWN);
 
         assertThat(events()).containsExactlyInAnyOrder("m1: Not reachable from here", "m2: No response");
-        assertThat(roleAt(1, 1_500).map(LanePainter::fill)).contains(Palette.Ink.GRID);
-        assertThat(LanePainter.fill(Role.UNRESPONSIVE)).isEqualTo(Palette.Ink.WARNING_FILL);
-        assertThat(roleAt(2, 1_500).map(LanePainter::fill)).contains(Palette.Ink.DANGER_FILL);
+        assertThat(roleAt(1, 1_500).map(LanePainter::fill)).contains(Ink.GRID);
+        assertThat(LanePainter.fill(Role.UNRESPONSIVE)).isEqualTo(Ink.WARNING_FILL);
+        assertThat(roleAt(2, 1_500).map(LanePainter::fill)).contains(Ink.DANGER_FILL);
     }
 
     @Test

@@ -301,6 +301,13 @@ public final class Table<T> extends TableView<T> {
         });
     }
 
+    /** Selects the first row, unless a row is selected. */
+    public void ensureSelection() {
+        if (selected().isEmpty()) {
+            getSelectionModel().selectFirst();
+        }
+    }
+
     private Optional<T> find(Object id) {
         return getItems().stream().filter(row -> id.equals(identity.apply(row))).findFirst();
     }

@@ -8,6 +8,9 @@ import io.e3fx.text.Durations;
 import java.text.MessageFormat;
 import java.text.NumberFormat;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.MissingResourceException;
@@ -20,6 +23,7 @@ import java.util.stream.Stream;
 public final class Texts implements Messages {
 
     private static final Pattern UNIT = Pattern.compile("[a-z]+");
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     private static final Pattern PLACEHOLDER = Pattern.compile("((?<=\\p{IsHan}) )?\\{(\\d)}( (?=\\p{IsHan}))?");
 
@@ -147,6 +151,11 @@ public final class Texts implements Messages {
     public static String number(long number) {
         return NumberFormat.getIntegerInstance(Locale.getDefault(Locale.Category.FORMAT))
                 .format(number);
+    }
+
+    /** Returns the time of day in the system's time zone. */
+    public static String time(Instant at) {
+        return TIME.format(at.atZone(ZoneId.systemDefault()));
     }
 
     /** Returns the text, or its first {@code maxChars} characters and an ellipsis. */

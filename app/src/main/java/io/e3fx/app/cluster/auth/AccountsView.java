@@ -233,9 +233,7 @@ final class AccountsView extends BorderPane {
             none = "granted.unknown";
         }
         list.empty().display(icon(), "", now.accounts().isPresent() ? ui.text(none) : "");
-        if (list.selected().isEmpty()) {
-            list.getSelectionModel().selectFirst();
-        }
+        list.ensureSelection();
         showDetails();
     }
 

@@ -164,9 +164,7 @@ final class ClientsView extends BorderPane {
                         showsOwn.isSelected() || !client.id().userAgent().equals(OWN_AGENT))
                 .toList();
         table.setRows(wanted.stream().filter(this::matchesFilter).toList());
-        if (table.selected().isEmpty()) {
-            table.getSelectionModel().selectFirst();
-        }
+        table.ensureSelection();
         note.setText(all.isEmpty() ? "" : problem);
         String empty = problem.isEmpty() ? page.text("tree.loading") : problem;
         table.empty()

@@ -4,6 +4,7 @@ import io.e3fx.app.cluster.timeline.History.Lane;
 import io.e3fx.app.cluster.timeline.TimelineEvent.Elected;
 import io.e3fx.app.cluster.timeline.TimelineEvent.WriteGap;
 import io.e3fx.app.cluster.timeline.Track.Span;
+import io.e3fx.app.ui.Texts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +44,7 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
         writes(top(lanes.size()));
         double top = top(lanes.size() + 1);
         for (Instant tick : axis.ticks(7 * em)) {
-            String label = TimelineTexts.time(tick);
+            String label = Texts.time(tick);
             double left = axis.x(tick) - pen.width(label) / 2;
             pen.fill(Ink.MUTED, axis.x(tick), top - 0.3 * em, 1, 0.3 * em);
             if (left + pen.width(label) <= axis.right()) {

@@ -230,7 +230,7 @@ public final class TimelineChart extends Region {
     /** The lines of the cursor's readout at the given time. */
     private List<String> readout(Instant time) {
         History history = model.history();
-        List<String> lines = new ArrayList<>(List.of(TimelineTexts.time(time)));
+        List<String> lines = new ArrayList<>(List.of(Texts.time(time)));
         history.sparse().at(time).ifPresent(_ -> lines.add(texts.sparse()));
         for (History.Lane lane : history.lanes()) {
             String role = lane.roles().at(time).map(texts::role).orElse(texts.get("unobserved"));

@@ -6,27 +6,18 @@ import io.e3fx.app.session.members.PollPace;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.text.Sizes;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** The wording of the timeline's roles, events and values. */
 record TimelineTexts(Texts texts) {
 
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
-
     /** Formats the time of an event, or the interval in which it happened, such as 12:00:01–03. */
     static String interval(TimelineEvent event) {
-        String from = time(event.earliest());
-        String to = time(event.at());
+        String from = Texts.time(event.earliest());
+        String to = Texts.time(event.at());
         int seconds = to.lastIndexOf(':') + 1;
         return from.equals(to) ? to : from + "–" + (from.regionMatches(0, to, 0, seconds) ? to.substring(seconds) : to);
-    }
-
-    static String time(Instant at) {
-        return TIME.format(at.atZone(ZoneId.systemDefault()));
     }
 
     String get(String name, Object... arguments) {
@@ -81,7 +72,7 @@ record TimelineTexts(Texts texts) {
                 .map(event -> get(
                         latest.isOutageEarlier() ? "summary.earlierOutage" : "summary.outage",
                         event(event),
-                        time(event.at())))
+                        Texts.time(event.at())))
                 .orElse("");
         return texts.join(election, outage);
     }

@@ -29,9 +29,7 @@ public final class DraftsView extends StackPane {
             table.setRows(drafts.values().stream()
                     .sorted(Comparator.comparing(Draft::key))
                     .toList());
-            if (table.selected().isEmpty()) {
-                table.getSelectionModel().selectFirst();
-            }
+            table.ensureSelection();
         });
     }
 }

@@ -25,8 +25,6 @@ import io.e3fx.client.tree.Watch;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.kubernetes.EncryptionKeys;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -43,9 +41,6 @@ import javafx.scene.layout.StackPane;
 
 /** Lists key events, newest first, and shows the diff of the selected one. */
 final class EventsView extends BorderPane {
-
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
 
     private static final double MIN_DIFF_WIDTH = 300;
     private static final double TABLE_SHARE = 0.62;
@@ -76,7 +71,7 @@ final class EventsView extends BorderPane {
         summaries = new ChangeSummaries<>(
                 source, ChangeSummaries.READ_DELAY, page.context().background(), texts);
         table = ui.<ObservedEvent>table("table", "accessible")
-                .column("time", 85, seen -> seen.seenAt().map(TIME::format).orElse(ui.text("earlier")))
+                .column("time", 85, seen -> seen.seenAt().map(Texts::time).orElse(ui.text("earlier")))
                 .hiddenBelow(500)
                 .revisionColumn("index", seen -> Texts.number(seen.event().revision()))
                 .hiddenBelow(680)
@@ -221,7 +216,7 @@ final class EventsView extends BorderPane {
 
     private String text(EventsViewModel.Past known) {
         return switch (known) {
-            case EventsViewModel.Past.Unavailable(var since) -> texts.get("events.since", TIME.format(since));
+            case EventsViewModel.Past.Unavailable(var since) -> texts.get("events.since", Texts.time(since));
             case EventsViewModel.Past.Skipped(var isOngoing) -> ui.text(isOngoing ? "narrowed" : "skipped");
             case EventsViewModel.Past.Reading _ -> texts.get("past.reading");
             case EventsViewModel.Past.Read(var coverage) -> CoverageTexts.message(coverage, texts);

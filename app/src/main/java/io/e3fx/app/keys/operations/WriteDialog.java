@@ -211,7 +211,7 @@ final class WriteDialog extends RequestDialog {
                                 .apiRequests()
                                 .of(write)
                                 .map(page.cluster().requestText()::curl)
-                                .map(WriteDialog::shortened)
+                                .map(line -> Texts.truncated(line, MAX_SHOWN))
                                 .orElseGet(() -> page.text("copied.line.noRequest"));
                 });
     }
@@ -261,10 +261,6 @@ final class WriteDialog extends RequestDialog {
                 event.prevNode()
                         .map(before -> Texts.number(before.modRevision()))
                         .orElse("\u2013"));
-    }
-
-    private static String shortened(String command) {
-        return command.length() > MAX_SHOWN ? command.substring(0, MAX_SHOWN) + "\u2026" : command;
     }
 
     private static HBox row(VBox first, VBox second) {

@@ -116,7 +116,7 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
         Attempts attempts = new Attempts("start or remove the new member");
         boolean isNew = false;
         for (int attempt = 0; ; attempt++) {
-            try (V2Client client = adminClient(attempt)) {
+            try (V2Client client = admin(attempt).membershipClient()) {
                 if (client.members().value().stream()
                         .anyMatch(member -> member.peerUrls().contains(peerUrl))) {
                     return isNew;
@@ -152,7 +152,7 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
     void remove(String id) throws ClusterException, NotAcceptedException, InterruptedException {
         Attempts attempts = new Attempts("repeat the command");
         for (int attempt = 0; ; attempt++) {
-            try (V2Client client = adminClient(attempt)) {
+            try (V2Client client = admin(attempt).membershipClient()) {
                 var _ = client.membership().remove(id);
                 return;
             } catch (RejectedException e) {
@@ -182,10 +182,6 @@ record MemberList(List<MemberLayout> serving, Duration deadline) {
                 attempts.pause(e);
             }
         }
-    }
-
-    private V2Client adminClient(int attempt) throws IOException {
-        return admin(attempt).membershipClient();
     }
 
     private MemberAdmin admin(int attempt) {

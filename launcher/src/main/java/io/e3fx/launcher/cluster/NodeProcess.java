@@ -395,7 +395,7 @@ final class NodeProcess {
                 events.accept(new ClusterEvent.Listening(member.name(), member.endpoint()));
                 awaitCaughtUp();
             }
-            if (pollUntil(watched, this::isHealthy)) {
+            if (pollUntil(watched, healthClient::isReady)) {
                 markReady(watched);
             }
         } catch (InterruptedException e) {
@@ -429,10 +429,6 @@ final class NodeProcess {
         } catch (EtcdException _) {
             // There is no quorum yet. The health checks will notice when there is one.
         }
-    }
-
-    private boolean isHealthy() throws EtcdException, InterruptedException {
-        return healthClient.isReady();
     }
 
     @FunctionalInterface

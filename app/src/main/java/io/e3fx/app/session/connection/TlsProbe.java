@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -47,7 +46,8 @@ public final class TlsProbe {
     public Outcome probe(Endpoint endpoint) {
 
         try {
-            return new Outcome.Trusted(issuer(handshake.verified(endpoint)));
+            return new Outcome.Trusted(
+                    handshake.verified(endpoint).getIssuerX500Principal().getName());
         } catch (IOException failure) {
             return new Outcome.Failed(finding(endpoint, failure));
         }
@@ -92,9 +92,5 @@ public final class TlsProbe {
         } catch (IOException _) {
             return false;
         }
-    }
-
-    private static String issuer(X509Certificate certificate) {
-        return certificate.getIssuerX500Principal().getName();
     }
 }

@@ -98,7 +98,7 @@ final class V3Session implements AutoCloseable {
             throws EtcdException, V3CommandException, InterruptedException {
         return embeddedConnection.isPresent()
                 ? embeddedConnection.get().send(Optional.empty(), method, request.build())
-                : client().calls().call(method, request.build()).value();
+                : calls().call(method, request.build()).value();
     }
 
     /** Sends reads concurrently. Each result returns its response or throws its failure, so output can stay in order. */
@@ -110,7 +110,7 @@ final class V3Session implements AutoCloseable {
                     .<Retries.Call<A>>map(one -> () -> connection.send(Optional.empty(), method, one))
                     .toList();
         }
-        V3Calls bulk = client().calls().inBulk();
+        V3Calls bulk = calls().inBulk();
         return InFlight.map(bulk.scheduler(), requests, one -> {
             try {
                 A response = bulk.call(method, one).value();
@@ -127,8 +127,7 @@ final class V3Session implements AutoCloseable {
             throws EtcdException, V3CommandException, InterruptedException {
         return embeddedConnection.isPresent()
                 ? embeddedConnection.get().send(Optional.of(endpoint), method, request.build())
-                : client().calls()
-                        .via(endpoint.at(parse(endpoint.url())))
+                : calls().via(endpoint.at(parse(endpoint.url())))
                         .call(method, request.build())
                         .value();
     }
@@ -150,9 +149,7 @@ final class V3Session implements AutoCloseable {
     /** Returns the calls for work that belongs to this request. The app previews the command by that request. */
     V3Calls callsFor(V3Method<?> method, Message.Builder request)
             throws EtcdException, V3CommandException, InterruptedException {
-        return embeddedConnection.isPresent()
-                ? embeddedConnection.get().callsFor(method, request.build())
-                : client().calls();
+        return embeddedConnection.isPresent() ? embeddedConnection.get().callsFor(method, request.build()) : calls();
     }
 
     /** Returns the endpoints exactly as the user entered them. */
@@ -166,6 +163,10 @@ final class V3Session implements AutoCloseable {
     void connectAndCatchSignals() throws EtcdException, V3CommandException, InterruptedException {
         var _ = client();
         signal.install();
+    }
+
+    private V3Calls calls() throws EtcdException, V3CommandException, InterruptedException {
+        return client().calls();
     }
 
     /** Connects on first use. The login is a separate step, because a rejected login has its own exit status. */
@@ -193,7 +194,7 @@ final class V3Session implements AutoCloseable {
         if (embeddedConnection.isPresent()) {
             return Optional.empty();
         }
-        return OpenKeyspaceWarning.ofV2(client().calls().rotation().current(), clientOptions);
+        return OpenKeyspaceWarning.ofV2(calls().rotation().current(), clientOptions);
     }
 
     private ClientOptions options(List<Endpoint> members) throws V3CommandException {

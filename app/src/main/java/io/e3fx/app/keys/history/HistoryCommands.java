@@ -25,11 +25,7 @@ public final class HistoryCommands {
 
     private final TimeTravelViewModel travel;
 
-    /**
-     * Creates the commands. The page's session must have a history.
-     *
-     * @param access records each restore in the journal
-     */
+    /** Creates the commands. The page's session must have a history. */
     public HistoryCommands(Page page, OperationCommands operations) {
         this.page = page;
         this.cluster = page.cluster();

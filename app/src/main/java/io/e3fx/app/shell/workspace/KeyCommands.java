@@ -40,11 +40,6 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     private final WritePermissions permissions;
     private Runnable focusValue = () -> {};
 
-    /**
-     * Creates the commands for a page.
-     *
-     * @param access the cluster's keys; writes through it are recorded for undo
-     */
     KeyCommands(Page page, OperationCommands operations, SearchTool search, WritePermissions permissions) {
         this.permissions = permissions;
         this.search = search;

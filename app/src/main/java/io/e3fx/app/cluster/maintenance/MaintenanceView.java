@@ -136,8 +136,6 @@ public final class MaintenanceView extends HBox {
         if (now.isCancelling()) {
             return ui.texts().get("tasks.ending");
         }
-        return now.member().isEmpty()
-                ? ui.text("working")
-                : ui.text(now.action() + ".working", now.member());
+        return now.member().isEmpty() ? ui.text("working") : ui.text(now.action() + ".working", now.member());
     }
 }

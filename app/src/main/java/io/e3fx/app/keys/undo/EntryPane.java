@@ -141,7 +141,7 @@ final class EntryPane extends VBox {
         PagedList<Line> paged =
                 new PagedList<>(page.context().background(), size, index -> line(content.orElseThrow(), index));
         // refresh() would skip the spare cells, which stay blank when the list grows. A new factory replaces them too.
-        var _ = paged.loadsProperty().subscribe((_, _) -> items.setCellFactory(cells::call));
+        var _ = paged.loadsProperty().subscribe((_, _) -> items.setCellFactory(list -> cells.call(list)));
         lines = Optional.of(paged);
         items.getSelectionModel().clearSelection();
         items.setItems(paged);

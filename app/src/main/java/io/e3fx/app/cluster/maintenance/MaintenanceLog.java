@@ -34,13 +34,15 @@ record MaintenanceLog(Action action, String subject, List<Defragmented> done, Te
         return done.isEmpty() ? ChangeResult.of(logged) : namingMembers(logged, outcome instanceof Outcome.Disarmed);
     }
 
-    ChangeResult result(EtcdException failure) {
-        return done.isEmpty() ? ChangeResult.of(failure) : namingMembers(ChangeResult.Outcome.PARTIAL, false);
+    ChangeResult result(EtcdException failure, boolean isCompacted) {
+        boolean hasChanged = isCompacted || !done.isEmpty();
+        return hasChanged ? namingMembers(ChangeResult.Outcome.PARTIAL, false) : ChangeResult.of(failure);
     }
 
     private ChangeResult namingMembers(ChangeResult.Outcome outcome, boolean hasDisarmed) {
         String members = done.stream().map(Defragmented::member).collect(Collectors.joining(", "));
         String steps = hasDisarmed ? "maintenance.RECLAIM.loggedWithAlarm" : "maintenance.RECLAIM.logged";
-        return ChangeResult.of(outcome).naming(action == Action.RECLAIM ? texts.get(steps, subject, members) : members);
+        return ChangeResult.of(outcome)
+                .naming(action == Action.RECLAIM ? texts.get(steps, subject, members, done.size()) : members);
     }
 }

@@ -101,6 +101,7 @@ final class MaintenanceViewModel {
     /** The members that the running or last operation has defragmented. */
     private final List<Defragmented> defragmented = new CopyOnWriteArrayList<>();
 
+    private volatile boolean isCompacted;
     private volatile boolean isCancelled;
     private List<Alarm> knownAlarms = List.of();
     private boolean reportsDisarming;
@@ -229,9 +230,7 @@ final class MaintenanceViewModel {
                 Action.RECLAIM,
                 upTo(revision),
                 (members, monitor) -> maintenance.reclaim(members, revision, defragmented, monitor),
-                () -> defragmented.isEmpty()
-                        ? ""
-                        : texts.get("maintenance.RECLAIM.done", Texts.number(revision), sizes(" ")));
+                () -> isCompacted ? texts.get("maintenance.RECLAIM.done", Texts.number(revision), sizes(" ")) : "");
     }
 
     private String upTo(long revision) {
@@ -379,6 +378,7 @@ final class MaintenanceViewModel {
         this.title = title;
         ObservedCluster members = cluster.get();
         defragmented.clear();
+        isCompacted = false;
         isCancelled = false;
         reportsDisarming = false;
         outcome.set("");
@@ -405,7 +405,7 @@ final class MaintenanceViewModel {
                         Outcome result = work.run(members, monitor(action, steps));
                         return new End(log.result(result), () -> ended.accept(result));
                     } catch (EtcdException failure) {
-                        return new End(log.result(failure), () -> failed.accept(failure));
+                        return new End(log.result(failure, isCompacted), () -> failed.accept(failure));
                     }
                 },
                 end -> end.report().run(),
@@ -504,6 +504,11 @@ final class MaintenanceViewModel {
             @Override
             public void onProgress(String member, double fraction) {
                 updates.add(new Progress(action, member, fraction, isCancelled));
+            }
+
+            @Override
+            public void onCompacted() {
+                isCompacted = true;
             }
         };
     }

@@ -32,6 +32,9 @@ public final class ClusterMaintenance {
          * @param fraction the completed fraction of the whole operation, from 0 to 1
          */
         void onProgress(String member, double fraction);
+
+        /** Reports that a reclaim has discarded the history, which stays so even if a later step fails. */
+        default void onCompacted() {}
     }
 
     /** The result of an operation. A failed request is reported as an exception instead. Immutable. */

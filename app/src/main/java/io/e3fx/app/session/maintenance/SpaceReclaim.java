@@ -37,6 +37,7 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
         for (int i = 0; i < voters.size() && !monitor.isCancelled(); i++) {
             monitor.onProgress(voters.get(i).name(), (double) i / voters.size());
             compact(voters.get(i), revision);
+            monitor.onCompacted();
             done.add(defragment(maintenance, voters.get(i)));
         }
         return monitor.isCancelled()

@@ -100,13 +100,36 @@ class MaintenanceViewModelTest {
         assertThat(FxExtension.onFx(model.outcomeProperty()::get)).contains("already compacted");
     }
 
+    @Test
+    void reclaimReportsItsCompactionIfTheFirstDefragmentationFails(FxRobot robot) {
+        createModel(robot, ObservedState.FOLLOWER);
+        members.failingPort = 2;
+        robot.interact(() -> model.reclaim(12));
+
+        assertThat(members.done).containsExactly("compact 12 at 2");
+        assertThat(lines).containsExactly("compacted up to revision 12 PARTIAL");
+        assertThat(FxExtension.onFx(model.outcomeProperty()::get)).contains("Compacted to revision 12.");
+
+        robot.interact(() -> model.reclaim(13));
+        assertThat(lines).last().isEqualTo("up to revision 13 FAILED");
+
+        members.failingPort = 0;
+        members.rejects = false;
+        robot.interact(() -> model.reclaim(14));
+        assertThat(lines).last().isEqualTo("compacted up to revision 14; defragmented etcd2, etcd4, etcd1 APPLIED");
+    }
+
     private void createModel(FxRobot robot) {
+        createModel(robot, ObservedState.ISOLATED);
+    }
+
+    private void createModel(FxRobot robot, ObservedState fourth) {
         ObservedCluster cluster = new ObservedCluster(
                 List.of(
                         member(1, ObservedState.LEADER),
                         member(2, ObservedState.FOLLOWER),
                         FakeMaintenance.learner(3, ObservedState.FOLLOWER),
-                        member(4, ObservedState.ISOLATED)),
+                        member(4, fourth)),
                 Optional.empty());
         Texts texts = Texts.load();
         Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Platform::runLater));

@@ -195,6 +195,10 @@ class MyChangesTest extends KitWindow {
         driver.open("changes");
 
         assertThat(driver.showsPartly("/done: 2 keys")).isTrue();
+
+        driver.click("#changes-undo");
+        driver.expect("the mark", () -> driver.shows("Undone"));
+        assertThat(copied()).contains("Undo  /jobs \u2192 /done: /done/1");
     }
 
     @Test

@@ -98,7 +98,9 @@ public final class TasksViewModel implements AutoCloseable {
 
     /** The keys alone say neither where they came from, nor what an unfinished task was meant to change. */
     private static ChangeResult logged(TaskLabel label, ChangeResult result) {
-        boolean needsLabel = label.hasSource() || result.outcome() != ChangeResult.Outcome.APPLIED;
+        // An undo or redo of a move names both ends of each key.
+        boolean hasSource = label.hasSource() || result.keys().count() > result.keyCount();
+        boolean needsLabel = hasSource || result.outcome() != ChangeResult.Outcome.APPLIED;
         return needsLabel ? result.naming(label.subject()) : result;
     }
 

@@ -19,7 +19,7 @@ import io.e3fx.node.machine.State;
 import io.e3fx.node.v2.Content;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
-import io.e3fx.node.v2.KeyPaths;
+import io.e3fx.node.v2.KeyPath;
 import io.e3fx.node.v3.Alarm;
 import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.Caller;
@@ -215,7 +215,8 @@ public final class TestCluster {
     /** Sets a v2 key in the committed state. */
     public void putV2(String key, String value) {
         var content = new Content.Value(io.e3fx.node.v2.Bytes.of(value));
-        log.commit(new Command.V2Write(new KeyCommand.Set(KeyPaths.of(key), content, Expiry.NEVER), now()));
+        log.commit(new Command.V2Write(
+                new KeyCommand.Set(KeyPath.parse(Bytes.of(key).toArray()), content, Expiry.NEVER), now()));
     }
 
     public void delete(String key) {

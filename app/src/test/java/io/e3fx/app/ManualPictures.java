@@ -4,6 +4,7 @@ import static io.e3fx.testkit.ExternalProgram.CURL;
 import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.console.RequestsTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
@@ -86,6 +87,8 @@ class ManualPictures {
             screenshots.take("connection");
             connect();
             previewImport();
+            screenshots.take("import-preview");
+            driver.robot().interact(() -> Screenshots.windows().getLast().hide());
 
             driver.open("overview");
             driver.await(
@@ -124,8 +127,30 @@ class ManualPictures {
         enter("#import-file", file.toString());
         fire("#dialog-action");
         driver.await("the preview", () -> driver.showsPartly("db.example.com"));
-        screenshots.take("import-preview");
-        driver.robot().interact(() -> Screenshots.windows().getLast().hide());
+    }
+
+    @Test
+    void capturesMyChanges() throws Exception {
+        try (OneMember etcd = OneMember.ofEtcdWithoutV2(folder).awaitReady()) {
+            V3Curl curl = new V3Curl(etcd.url(), List.of());
+            curl.put("/app/db/host", "localhost");
+            curl.put("/jobs/report-1", "done");
+            enterConnection(etcd.url());
+            connect();
+            for (String command : List.of("role add deployer", "del /jobs/report-1", "put /app/limit 20")) {
+                driver.choose(RequestsTool.RUN);
+                enter("#run-line", command);
+                fire("#dialog-action");
+                driver.await("the response", () -> driver.isUsable("#run-response"));
+                fire("#dialog-cancel");
+            }
+            previewImport();
+            fire("#dialog-action");
+            driver.reveal("/app");
+            driver.open("changes");
+            driver.await("the diff", () -> driver.isUsable("#changes-copy") && driver.showsPartly("Value changed"));
+            screenshots.take("changes");
+        }
     }
 
     @Test

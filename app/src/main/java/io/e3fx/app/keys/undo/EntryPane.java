@@ -268,7 +268,8 @@ final class EntryPane extends VBox {
     /** The list keeps its height from key to key, with a diff or without, so that no row moves under the pointer. */
     private void fitList() {
         boolean mayHaveDiff = shown.flatMap(Content::entry).isPresent();
-        double height = Math.min(ROW_HEIGHT * items.getItems().size() + 2, getHeight() * MAX_SHARE_ABOVE_DIFF);
+        long fitting = Math.max(1, Math.round(getHeight() * MAX_SHARE_ABOVE_DIFF / ROW_HEIGHT));
+        double height = ROW_HEIGHT * Math.min(items.getItems().size(), fitting) + 2;
         items.setMinHeight(mayHaveDiff ? height : 0);
         items.setMaxHeight(mayHaveDiff ? height : Double.MAX_VALUE);
     }

@@ -132,6 +132,14 @@ class MyChangesTest extends KitWindow {
     }
 
     @Test
+    void keyThatIsNamedLikeItsDirectoryHasItsWholeName() {
+        importKeys(List.of("/app/", "/app/a"));
+        driver.open("changes");
+
+        driver.expect("both keys", () -> driver.shows("2 keys in /app/: \"/app/\", a"));
+    }
+
+    @Test
     void undoKeepsTheRowThatTheUserHasSelected() {
         connect();
         driver.open("changes");

@@ -59,7 +59,9 @@ record LineTexts(Texts texts, char separator, boolean isLocal) {
         }
         int start = keys.prefix().size() > 1 ? keys.prefix().size() : 0;
         String relative = keys.named().stream()
-                .map(key -> key.bytes().slice(start, key.bytes().size()).toString())
+                .map(key -> key.bytes().size() == start
+                        ? key.toString(separator)
+                        : key.bytes().slice(start, key.bytes().size()).toString())
                 .collect(Collectors.joining(", "));
         // In "/app/db/host, name", the second key would seem to be in /app/db.
         boolean isPlain = start == 0 || relative.indexOf(separator) < 0;

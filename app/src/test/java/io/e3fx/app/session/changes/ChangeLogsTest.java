@@ -83,6 +83,13 @@ class ChangeLogsTest {
         assertThat(line.keys().named()).isSubsetOf(keys).hasSizeBetween(nameLength > 40 ? 0 : 80, 120);
     }
 
+    @Test
+    void unknownFirstRevisionStaysUnknown() {
+        WrittenKeys keys = WrittenKeys.NONE.plus(0, List.of(Key.of("/a"))).plus(7, List.of(Key.of("/b")));
+
+        assertThat(written(keys).keys().firstRevision()).isZero();
+    }
+
     private static LoggedChange written(WrittenKeys keys) {
         ConnectionSettings access =
                 ConnectionSettings.of(Endpoint.parseList("http://127.0.0.1:1")).with(ApiVersion.V3);

@@ -43,7 +43,7 @@ public record WrittenKeys(List<Key> named, int count, Bytes prefix, long firstRe
                 names.add(-found - 1, key);
             }
         }
-        long first = firstRevision == 0 ? revision : Math.min(firstRevision, revision);
+        long first = count == 0 ? revision : Math.min(firstRevision, revision);
         return new WrittenKeys(names, total, common, first, Math.max(lastRevision, revision));
     }
 

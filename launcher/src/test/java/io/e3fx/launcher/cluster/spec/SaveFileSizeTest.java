@@ -12,7 +12,6 @@ import io.e3fx.node.v2.Bytes;
 import io.e3fx.node.v2.Content;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
-import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v2.TextList;
 import io.e3fx.node.v2.TreeNode;
 import io.e3fx.node.v2.V2AuthChange;

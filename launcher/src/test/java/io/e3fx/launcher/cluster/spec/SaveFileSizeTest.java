@@ -12,6 +12,7 @@ import io.e3fx.node.v2.Bytes;
 import io.e3fx.node.v2.Content;
 import io.e3fx.node.v2.Expiry;
 import io.e3fx.node.v2.KeyCommand;
+import io.e3fx.node.v2.KeyPath;
 import io.e3fx.node.v2.TextList;
 import io.e3fx.node.v2.TreeNode;
 import io.e3fx.node.v2.V2AuthChange;
@@ -23,6 +24,7 @@ import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.V3Request;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -79,7 +81,8 @@ class SaveFileSizeTest {
     }
 
     private static Command.V2Write set(String key, Content content, Expiry expiry) {
-        return new Command.V2Write(new KeyCommand.Set(KeyPaths.of(key), content, expiry), NOW);
+        KeyPath path = KeyPath.parse(key.getBytes(StandardCharsets.UTF_8));
+        return new Command.V2Write(new KeyCommand.Set(path, content, expiry), NOW);
     }
 
     private static long countKeys(TreeNode node) {

@@ -6,6 +6,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Link;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.SentRequest;
 import java.nio.file.Files;
@@ -207,6 +208,17 @@ class MyChangesTest extends KitWindow {
         driver.click("#changes-undo");
         driver.expect("the mark", () -> driver.shows("Undone"));
         assertThat(copied()).contains("Undo  /jobs \u2192 /done: /done/1");
+    }
+
+    @Test
+    void changeInV2SaysWhereItCanBeUndoneWhileV3IsShown() {
+        connect();
+        driver.switchTo(ApiVersion.V2);
+        create("/message");
+        driver.switchTo(ApiVersion.V3);
+        driver.open("changes");
+
+        driver.expect("the way to undo", () -> driver.showsPartly("while that tab shows v2"));
     }
 
     @Test

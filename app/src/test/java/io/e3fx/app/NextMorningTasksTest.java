@@ -240,7 +240,7 @@ class NextMorningTasksTest extends EditorWindow {
         driver.click("Delete");
         assertThat(log).doesNotExist();
         driver.click("#toast-action");
-        assertThat(log).content().contains("/typed");
+        assertThat(log).content().contains("user add eve");
     }
 
     @Test

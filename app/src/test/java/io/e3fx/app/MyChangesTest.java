@@ -69,7 +69,7 @@ class MyChangesTest extends KitWindow {
         restart(() -> {});
 
         driver.open("changes");
-        assertThat(copied()).containsPattern("Import  /jobs/job-0, .* and 2\\d\\d more in /jobs/  300 keys  Applied");
+        assertThat(copied()).containsPattern("Import  /jobs/job-0, .* and others in /jobs/  300 keys  Applied");
         driver.click("#changes-restore");
         driver.click("Restore 300 keys, overwriting 300");
 

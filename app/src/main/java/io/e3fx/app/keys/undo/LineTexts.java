@@ -116,9 +116,9 @@ record LineTexts(Texts texts, char separator, boolean isLocal) {
         return keys.named().stream().map(key -> key.toString(separator)).collect(Collectors.joining(", "));
     }
 
-    /** Counts the keys that are not named; empty if there are none. */
+    /** Says where the keys are that are not named; empty if there are none. */
     String more(WrittenKeys keys) {
-        return keys.namesAll() ? "" : text("more", keys.count() - keys.named().size(), directory(keys));
+        return keys.namesAll() ? "" : text("more", directory(keys));
     }
 
     private static String directory(WrittenKeys keys) {

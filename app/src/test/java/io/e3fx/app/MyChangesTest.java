@@ -222,6 +222,17 @@ class MyChangesTest extends KitWindow {
     }
 
     @Test
+    void changeInV2PromisesNoUndoOnceItsOldValuesAreGone() throws Throwable {
+        connect();
+        driver.switchTo(ApiVersion.V2);
+        create("/message");
+        restart(() -> {});
+        driver.open("changes");
+
+        driver.expect("the reason", () -> driver.showsPartly("this tab has no old values for it"));
+    }
+
+    @Test
     void opensALogOfRelease190() throws Throwable {
         byte[] recorded = Files.readAllBytes(
                 Path.of(getClass().getResource("/changes-1.9.0.tsv").toURI()));

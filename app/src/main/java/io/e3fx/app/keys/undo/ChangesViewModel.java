@@ -154,7 +154,7 @@ final class ChangesViewModel {
                     line.outcome() == ChangeResult.Outcome.UNKNOWN ? NoRestore.UNKNOWN : NoRestore.NO_CHANGED_KEY);
         }
         if (line.isV2()) {
-            return Optional.of(NoRestore.V2);
+            return Optional.of(page.session().past().isEmpty() ? NoRestore.V2 : NoRestore.V3_SHOWN);
         }
         if (line.keys().count() == 0 || line.keys().firstRevision() == 0) {
             return Optional.of(NoRestore.NO_KEYS);
@@ -173,6 +173,7 @@ final class ChangesViewModel {
         UNKNOWN,
         NO_CHANGED_KEY,
         V2,
+        V3_SHOWN,
         NO_KEYS,
         V2_SHOWN,
         OTHER_CLUSTER

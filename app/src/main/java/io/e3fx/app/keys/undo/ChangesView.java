@@ -10,6 +10,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.TextAction;
+import io.e3fx.app.ui.WrappingRow;
 import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.client.Retries;
 import io.e3fx.icons.Icon;
@@ -140,7 +141,7 @@ final class ChangesView extends BorderPane {
             button.getStyleClass().add(Styles.SMALL);
             return log.id(shown.name(), button);
         });
-        HBox bar = Nodes.row("tool-head", undo, redo, periods, copy);
+        HBox bar = new WrappingRow("tool-head", undo, redo, periods, copy);
         bar.getChildren().forEach(control -> Nodes.unshrinkable((Region) control));
         bar.getChildren().add(Nodes.truncating(problem));
         BorderPane list = new BorderPane(table, bar, null, null, null);

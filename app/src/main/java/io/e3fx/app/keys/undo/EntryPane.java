@@ -114,7 +114,7 @@ final class EntryPane extends VBox {
         restore = ui.button("restore", Icon.HISTORY, this::restore);
         copy = ui.id("copy", ui.named("copy", new MenuButton(), Styles.SMALL));
         getStyleClass().add("entry-pane");
-        setMinSize(260, 0);
+        setMinSize(130, 0);
         // Toasts cover the bottom of the pane.
         Node head =
                 Nodes.row("tool-head", facts, Nodes.spacer(), Nodes.unshrinkable(restore), Nodes.unshrinkable(copy));

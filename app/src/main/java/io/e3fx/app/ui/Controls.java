@@ -162,6 +162,12 @@ public record Controls(Texts texts, String feature) {
     public <T> ListView<T> list(String name, BiConsumer<Labeled, T> render) {
         ListView<T> list = named(name, new ListView<>());
         RowClicks.install(list, RowClicks::item, (_, _) -> {});
+        redraw(list, render);
+        return list;
+    }
+
+    /** Replaces all cells. {@link ListView#refresh} skips the spare ones, which then stay blank when the list grows. */
+    public static <T> void redraw(ListView<T> list, BiConsumer<Labeled, T> render) {
         list.setCellFactory(_ -> new ListCell<>() {
             @Override
             protected void updateItem(T item, boolean isEmpty) {
@@ -175,7 +181,6 @@ public record Controls(Texts texts, String feature) {
                 }
             }
         });
-        return list;
     }
 
     /**

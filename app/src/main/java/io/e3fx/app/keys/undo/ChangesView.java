@@ -15,15 +15,10 @@ import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.client.Retries;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.run.Pass;
-import io.e3fx.keyspace.run.RunSummary;
-import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournalEntry;
-import io.e3fx.keyspace.undo.LoggedEntry;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -127,7 +122,7 @@ final class ChangesView extends BorderPane {
         var edits = new ChangeSummaries.Source<ChangeRow>(
                 () -> table.visibleRows().stream()
                         .map(Shown::row)
-                        .filter(row -> edit(row).isPresent())
+                        .filter(row -> model.edit(row).isPresent())
                         .toList(),
                 ChangeRow::id,
                 this::values,
@@ -160,7 +155,7 @@ final class ChangesView extends BorderPane {
     }
 
     private void addColumns() {
-        table.column("time", TIME_WIDTH, shown -> lines.time(shown.row().line(), !isToday(shown.row())))
+        table.column("time", TIME_WIDTH, shown -> lines.time(shown.row().line(), !model.isToday(shown.row())))
                 .column("action", 160, shown -> lines.action(shown.row().line()), (cell, shown) -> {
                     cell.setContentDisplay(ContentDisplay.RIGHT);
                     cell.setGraphic(shown.canUndo() ? Icon.REVERT.view() : null);
@@ -179,17 +174,12 @@ final class ChangesView extends BorderPane {
     }
 
     private String target(ChangeRow row) {
-        Optional<String> summary = edit(row).flatMap(_ -> summaries.of(row));
+        Optional<String> summary = model.edit(row).flatMap(_ -> summaries.of(row));
         return lines.target(row.line()) + summary.map("   "::concat).orElse("");
     }
 
-    /** Returns the row's entry if that has changed one key. */
-    private Optional<JournalEntry> edit(ChangeRow row) {
-        return model.entry(row).filter(entry -> !entry.isBusy() && entry.items().size() == 1);
-    }
-
     private Retries.Call<Optional<ChangeSummaries.Values>> values(ChangeRow row) {
-        Optional<JournalEntry> entry = edit(row);
+        Optional<JournalEntry> entry = model.edit(row);
         return () -> entry.flatMap(found -> EntryPane.read(found, 0))
                 .filter(change -> change.kind() == Change.Kind.VALUE_CHANGED)
                 .flatMap(EntryPane::values);
@@ -246,7 +236,7 @@ final class ChangesView extends BorderPane {
         boolean isFollowing = table.selected().equals(newestChange());
         List<ChangeRow> all = model.rows();
         table.setRows(all.stream()
-                .filter(row -> period.get() == Period.ALL || isToday(row) || isPending(row))
+                .filter(row -> period.get() == Period.ALL || model.isToday(row) || model.isPending(row))
                 .map(this::shown)
                 .toList());
         boolean hasSeveralSelected =
@@ -261,7 +251,7 @@ final class ChangesView extends BorderPane {
                     });
         }
         boolean hasDates = !table.getItems().isEmpty()
-                && !isToday(table.getItems().getLast().row());
+                && !model.isToday(table.getItems().getLast().row());
         boolean hasButtons = table.getItems().stream().anyMatch(Shown::hasButton);
         fixWidth(table.getColumns().getFirst(), hasDates ? DATE_AND_TIME_WIDTH : TIME_WIDTH);
         fixWidth(table.getColumns().getLast(), hasButtons ? STATE_AND_BUTTON_WIDTH : STATE_WIDTH);
@@ -289,45 +279,25 @@ final class ChangesView extends BorderPane {
                 .findFirst();
     }
 
-    private boolean isToday(ChangeRow row) {
-        ZoneId zone = ZoneId.systemDefault();
-        return !LocalDate.ofInstant(row.line().at(), zone)
-                .isBefore(LocalDate.ofInstant(page.context().clock().instant(), zone));
-    }
-
-    private boolean isPending(ChangeRow row) {
-        return model.progress(row).isPresent() || model.resumable(row).isPresent();
-    }
-
     private Shown shown(ChangeRow row) {
         if (model.progress(row).isPresent()) {
             return new Shown(row, false, "", Optional.empty(), true);
         }
-        boolean canUndo = model.entry(row)
-                .filter(entry -> entry.isUndoable() && !entry.isBusy() && entry.hasAny(JournalEntry.State.DONE))
-                .isPresent();
-        return new Shown(
-                row,
-                canUndo,
-                state(row),
-                model.resumable(row).map(run -> run.summary().pass()),
-                false);
+        Optional<Pass> unfinished =
+                model.resumable(row).map(run -> run.summary().pass());
+        return new Shown(row, model.canUndo(row), state(row), unfinished, false);
     }
 
     /** A plain success has no state. */
     private String state(ChangeRow row) {
-        Optional<RunSummary> unfinished = model.resumable(row).map(LoggedEntry::summary);
         String undone = model.entry(row).map(texts::undoState).orElse("");
-        if (unfinished.isEmpty() && !undone.isEmpty()) {
+        if (model.resumable(row).isEmpty() && !undone.isEmpty()) {
             return undone;
         }
-        Optional<TaskReport> report = unfinished.map(RunSummary::report).or(() -> model.report(row));
-        ChangeResult.Outcome outcome =
-                report.map(ChangeResult::outcome).orElse(row.line().outcome());
-        if (report.isPresent() && (unfinished.isPresent() || outcome == ChangeResult.Outcome.PARTIAL)) {
-            return ui.text("state.part", report.get().doneCount(), report.get().totalCount());
-        }
-        return outcome == ChangeResult.Outcome.APPLIED ? "" : lines.outcome(outcome);
+        ChangeResult.Outcome outcome = model.outcome(row);
+        return model.partialReport(row)
+                .map(report -> ui.text("state.part", report.doneCount(), report.totalCount()))
+                .orElseGet(() -> outcome == ChangeResult.Outcome.APPLIED ? "" : lines.outcome(outcome));
     }
 
     private void showSelected() {

@@ -17,6 +17,8 @@ import io.e3fx.keyspace.undo.Journal;
 import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.LoggedEntry;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -125,6 +127,27 @@ final class ChangesViewModel {
         return row.entry() == 0 ? Optional.empty() : journal.getValue().entry(row.entry());
     }
 
+    /** Returns the row's entry if that has changed one key. */
+    Optional<JournalEntry> edit(ChangeRow row) {
+        return entry(row).filter(entry -> !entry.isBusy() && entry.items().size() == 1);
+    }
+
+    boolean canUndo(ChangeRow row) {
+        return entry(row)
+                .filter(entry -> entry.isUndoable() && !entry.isBusy() && entry.hasAny(JournalEntry.State.DONE))
+                .isPresent();
+    }
+
+    boolean isToday(ChangeRow row) {
+        ZoneId zone = ZoneId.systemDefault();
+        return !LocalDate.ofInstant(row.line().at(), zone)
+                .isBefore(LocalDate.ofInstant(page.context().clock().instant(), zone));
+    }
+
+    boolean isPending(ChangeRow row) {
+        return progress(row).isPresent() || resumable(row).isPresent();
+    }
+
     /** Returns the row's entry if its task was interrupted or cancelled, and has keys left. */
     Optional<LoggedEntry> resumable(ChangeRow row) {
         return entry(row).orElse(null) instanceof LoggedEntry run
@@ -140,6 +163,17 @@ final class ChangesViewModel {
     /** Only the latest tasks still have their reports. */
     Optional<TaskReport> report(ChangeRow row) {
         return state(row) instanceof Task.State.Finished(var report) ? Optional.of(report) : Optional.empty();
+    }
+
+    ChangeResult.Outcome outcome(ChangeRow row) {
+        return report(row).map(ChangeResult::outcome).orElse(row.line().outcome());
+    }
+
+    /** Returns the report of a task that has keys left, or was only partly applied. */
+    Optional<TaskReport> partialReport(ChangeRow row) {
+        return resumable(row)
+                .map(run -> run.summary().report())
+                .or(() -> report(row).filter(_ -> outcome(row) == ChangeResult.Outcome.PARTIAL));
     }
 
     private Task.@Nullable State state(ChangeRow row) {

@@ -33,14 +33,12 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
-import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import javafx.util.Callback;
 
 /** Shows the keys of one change, the diff of the selected key, and how the change can be taken back. */
 final class EntryPane extends VBox {
@@ -76,7 +74,6 @@ final class EntryPane extends VBox {
     private final Controls ui;
     private final Latest reading;
     private final ListView<Integer> items;
-    private final Callback<ListView<Integer>, ListCell<Integer>> cells;
     private final Label note;
     private final Label facts;
     private final Button restore;
@@ -102,7 +99,6 @@ final class EntryPane extends VBox {
         VBox.setVgrow(comparison, Priority.ALWAYS);
         page.scope().add(comparison::close);
         items = ui.list("items", this::draw);
-        cells = items.getCellFactory();
         items.setFixedCellSize(ROW_HEIGHT);
         items.setMinHeight(0);
         items.setPrefHeight(0);
@@ -140,8 +136,7 @@ final class EntryPane extends VBox {
         int size = content.map(Content::size).orElse(0);
         PagedList<Line> paged =
                 new PagedList<>(page.context().background(), size, index -> line(content.orElseThrow(), index));
-        // refresh() would skip the spare cells, which stay blank when the list grows. A new factory replaces them too.
-        var _ = paged.loadsProperty().subscribe((_, _) -> items.setCellFactory(list -> cells.call(list)));
+        var _ = paged.loadsProperty().subscribe((_, _) -> Controls.redraw(items, this::draw));
         lines = Optional.of(paged);
         items.getSelectionModel().clearSelection();
         items.setItems(paged);

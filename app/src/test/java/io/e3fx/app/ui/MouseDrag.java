@@ -6,20 +6,27 @@ import javafx.scene.Node;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 
-/** Sends the events of a drag to a node. JavaFX's headless robot omits the pressed button from them. */
+/** Sends mouse events to a node. JavaFX's headless robot omits the pressed button and the modifiers from them. */
 public final class MouseDrag {
     private MouseDrag() {}
 
     /** Drags the node this many pixels to the right. Call on the FX thread. */
     public static void horizontally(Node node, double distance) {
         Point2D from = node.localToScene(0, 0);
-        node.fireEvent(mouse(MouseEvent.MOUSE_PRESSED, from, 0));
-        node.fireEvent(mouse(MouseEvent.MOUSE_DRAGGED, from, distance));
-        node.fireEvent(mouse(MouseEvent.MOUSE_RELEASED, from, distance));
+        node.fireEvent(mouse(MouseEvent.MOUSE_PRESSED, from, 0, false));
+        node.fireEvent(mouse(MouseEvent.MOUSE_DRAGGED, from, distance, false));
+        node.fireEvent(mouse(MouseEvent.MOUSE_RELEASED, from, distance, false));
+    }
+
+    /** Call on the FX thread. */
+    static void shiftClick(Node node) {
+        Point2D at = node.localToScene(5, 5);
+        node.fireEvent(mouse(MouseEvent.MOUSE_PRESSED, at, 0, true));
+        node.fireEvent(mouse(MouseEvent.MOUSE_RELEASED, at, 0, true));
     }
 
     /** Creates a primary-button event {@code distance} pixels to the right of a point in scene coordinates. */
-    private static MouseEvent mouse(EventType<MouseEvent> type, Point2D from, double distance) {
+    private static MouseEvent mouse(EventType<MouseEvent> type, Point2D from, double distance, boolean isShiftDown) {
         return new MouseEvent(
                 type,
                 from.getX() + distance,
@@ -28,7 +35,7 @@ public final class MouseDrag {
                 from.getY(),
                 MouseButton.PRIMARY,
                 1,
-                false,
+                isShiftDown,
                 false,
                 false,
                 false,
@@ -37,7 +44,7 @@ public final class MouseDrag {
                 false,
                 false,
                 false,
-                false,
+                distance == 0,
                 null);
     }
 }

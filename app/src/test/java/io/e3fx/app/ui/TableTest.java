@@ -3,12 +3,9 @@ package io.e3fx.app.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.SelectionMode;
-import javafx.scene.input.MouseButton;
-import javafx.scene.input.MouseEvent;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -43,31 +40,7 @@ class TableTest {
 
     private static void shiftClick(FxRobot robot, String row) {
         FxExtension.flush();
-        // The headless robot's clicks have no modifiers.
         Node cell = robot.lookup(row).query();
-        robot.interact(() -> {
-            Point2D at = cell.localToScene(5, 5);
-            for (var type : List.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED)) {
-                cell.fireEvent(new MouseEvent(
-                        type,
-                        at.getX(),
-                        at.getY(),
-                        0,
-                        0,
-                        MouseButton.PRIMARY,
-                        1,
-                        true,
-                        false,
-                        false,
-                        false,
-                        true,
-                        false,
-                        false,
-                        false,
-                        false,
-                        true,
-                        null));
-            }
-        });
+        robot.interact(() -> MouseDrag.shiftClick(cell));
     }
 }

@@ -26,6 +26,10 @@ final class FittedDialogPane extends DialogPane {
 
     FittedDialogPane() {
         sceneProperty().flatMap(Scene::yProperty).subscribe((_, _) -> requestLayout());
+        sceneProperty()
+                .flatMap(Scene::windowProperty)
+                .flatMap(Window::yProperty)
+                .subscribe((_, _) -> requestLayout());
     }
 
     /** JavaFX opens the window at this height, before the first layout pass can fit it to the screen. */
@@ -48,9 +52,17 @@ final class FittedDialogPane extends DialogPane {
                 && getScene().getWindow() instanceof Stage stage
                 && stage.isShowing()
                 && stage.getHeight() > 0
-                && !stage.isMaximized()) {
+                && !stage.isMaximized()
+                && !isReportedInCorner(stage)) {
             fit(stage);
         }
+    }
+
+    /** GTK briefly reports the content of an opening window at the origin, with its title bar above the screen. */
+    private boolean isReportedInCorner(Stage stage) {
+        return stage.getY() < 0
+                && Math.abs(stage.getX() + getScene().getX()) < 1
+                && Math.abs(stage.getY() + getScene().getY()) < 1;
     }
 
     private void fit(Stage stage) {

@@ -2,6 +2,7 @@ package io.e3fx.app.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.geometry.Rectangle2D;
@@ -87,6 +88,33 @@ class FittedDialogPaneTest {
 
         assertThat(dialog.getHeight()).isGreaterThan(added);
         assertThat(dialog.getY() + dialog.getHeight()).isLessThanOrEqualTo(owner.getY() + owner.getHeight());
+    }
+
+    @Test
+    void dialogIsNotMovedWhileGtkReportsTheCornerOfTheScreen(FxRobot robot) throws Exception {
+        Region content = new Region();
+        content.setPrefSize(300, 20);
+        Dialog<ButtonType> dialog = FxExtension.onFx(() -> Dialogs.create(owner, "Opening", content));
+        robot.interact(dialog::show);
+        robot.interact(dialog.getDialogPane()::layout);
+        double centred = dialog.getY();
+        double height = dialog.getHeight();
+        // The headless platform has no title bars.
+        Method setTitleHeight = Scene.class.getDeclaredMethod("setY", double.class);
+        setTitleHeight.setAccessible(true);
+
+        double placed = FxExtension.onFx(() -> {
+            setTitleHeight.invoke(dialog.getDialogPane().getScene(), 20);
+            dialog.setX(0);
+            dialog.setY(-20);
+            dialog.getDialogPane().layout();
+            return dialog.getY();
+        });
+        robot.interact(() -> dialog.setY(centred));
+        robot.interact(dialog.getDialogPane()::layout);
+
+        assertThat(placed).isEqualTo(-20);
+        assertThat(dialog.getHeight()).isGreaterThan(height + 20);
     }
 
     @Test

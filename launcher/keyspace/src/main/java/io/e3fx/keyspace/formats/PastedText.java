@@ -10,7 +10,8 @@ public final class PastedText {
     private static final Pattern JSON_OR_CSV = Pattern.compile("\uFEFF?\\s*+(\\{\\s*+[\"}/]|\\[\\s*+[{\\]]|key,)");
 
     /** As in {@code ETCDCTL_API=3 etcdctl put a 1} or {@code k=a; etcdctl put $k 1}, which are commands. */
-    private static final String NO_COMMAND = "(?!(?:export )?(?:[A-Z_\\d]++=|[a-z]++_proxy=|\\w++=\\S*(?:;| &&))"
+    private static final String NO_COMMAND = "(?!(?:export )?(?:[A-Z_\\d]++=|[a-z]++_proxy=|\\w++=\\S*(?:;| &&)"
+            + "|\\w++=(?!sudo )\\S++(?= \\S*etcdctl))"
             + "[^\\n]*[ /]etcdctl(?:\\.exe)?[\"']?[ \\t])";
 
     /** A value with escapes, exactly as {@link java.util.Properties} writes it. */

@@ -63,6 +63,8 @@ class PastedTextTest {
         assertThat(PastedText.isData("ETCDCTL_API=3 etcdctl.exe put a 1")).isFalse();
         assertThat(PastedText.isData("ETCDCTL_API=3 \"$BIN/etcdctl\" put a 1")).isFalse();
         assertThat(PastedText.isData("no_proxy=10.0.0.5 etcdctl put a 1")).isFalse();
+        assertThat(PastedText.isData("ep=1 etcdctl put a 1")).isFalse();
+        assertThat(PastedText.isData("seed=sudo etcdctl put a 1")).isTrue();
         assertThat(PastedText.isData("K8S=1 etcdctl put a 1")).isFalse();
         assertThat(PastedText.isData("key=/a; etcdctl put $key 1")).isFalse();
         assertThat(PastedText.isData("key=/a && etcdctl put $key 1")).isFalse();

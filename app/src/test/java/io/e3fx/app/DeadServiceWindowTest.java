@@ -13,9 +13,11 @@ import io.e3fx.node.v3.V3Permission;
 import io.e3fx.testkit.TestCluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
+import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
 
 /** Revoking several leases, and finding out who has access to a path. */
@@ -98,6 +100,12 @@ class DeadServiceWindowTest extends KitWindow {
                                 .formatted(Lease.hexId(ids.get(2)), Lease.hexId(ids.get(1)), Lease.hexId(ids.get(0)))))
                 .isTrue();
         assertThat(cluster.entries()).hasSize(2);
+
+        driver.press(KeyCode.ESCAPE);
+        driver.open("changes");
+        driver.expect("the row", () -> paintedRevoke().isPresent());
+        // Without its middle, the row would call the revoked lease "Not revoked".
+        assertThat(FxExtension.onFx(this::paintedRevoke).orElseThrow()).endsWith("...");
     }
 
     @Test
@@ -184,6 +192,13 @@ class DeadServiceWindowTest extends KitWindow {
         driver.click(FxExtension.onFx(() -> Lease.hexId(leases().getItems().getFirst())));
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.expect("the selection", () -> driver.shows("%,d leases".formatted(count)));
+    }
+
+    private Optional<String> paintedRevoke() {
+        return driver.robot().lookup("#changes-table .table-cell > .text").queryAllAs(Text.class).stream()
+                .map(Text::getText)
+                .filter(text -> text.startsWith("Not revoked"))
+                .findFirst();
     }
 
     private TableView<Long> leases() {

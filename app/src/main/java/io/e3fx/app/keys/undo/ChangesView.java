@@ -161,8 +161,8 @@ final class ChangesView extends BorderPane {
                     cell.setGraphic(shown.canUndo() ? Icon.REVERT.view() : null);
                 })
                 .column("subject", 380, shown -> target(shown.row()), (cell, shown) -> {
-                    boolean isOneKey = shown.row().line().keys().count() == 1;
-                    cell.setTextOverrun(isOneKey ? OverrunStyle.CENTER_ELLIPSIS : OverrunStyle.ELLIPSIS);
+                    boolean mayOmitMiddle = LineTexts.mayOmitMiddle(shown.row().line());
+                    cell.setTextOverrun(mayOmitMiddle ? OverrunStyle.CENTER_ELLIPSIS : OverrunStyle.ELLIPSIS);
                 })
                 .atLeast(140)
                 .column("state", STATE_WIDTH, Shown::state, this::decorateState)

@@ -75,6 +75,11 @@ record LineTexts(Texts texts, char separator, boolean isLocal) {
         return line.kind() == ChangeKind.REVOKE_LEASE ? fields(counted, line.subject()) : withSubject(line, counted);
     }
 
+    /** The end of one key tells most. A revoke's target has sentences, whose ends would join into a false one. */
+    static boolean mayOmitMiddle(LoggedChange line) {
+        return line.keys().count() == 1 && line.kind() != ChangeKind.REVOKE_LEASE;
+    }
+
     /** Has whole names, for which the reader can search. */
     String copied(LoggedChange line, String outcome) {
         WrittenKeys keys = line.keys();

@@ -130,6 +130,22 @@ class FinishingTasksTest extends EditorWindow {
     }
 
     @Test
+    void previewOnProductionShowsSeveralLinesOfAValue() {
+        connect();
+        driver.choose(AppCommand.PRODUCTION);
+        cluster = kit.cluster();
+        IntStream.range(0, 8).forEach(i -> put("/app/db" + i, "{\"host\":\"staging\",\"pool\":20}"));
+        connect();
+        driver.reveal("/app");
+
+        driver.copyToOtherCluster();
+        driver.expect("the value", () -> driver.isUsable("#preview-value") && driver.shows("Show as stored"));
+
+        Node value = driver.usable("#preview-value").orElseThrow();
+        assertThat(FxExtension.onFx(() -> value.getLayoutBounds().getHeight())).isGreaterThan(70);
+    }
+
+    @Test
     void copiedLogNamesTheOnlyKeyOfAnImport() throws Exception {
         Path file = Files.writeString(home.resolve("keys.properties"), "/app/a=1\n");
         connect();

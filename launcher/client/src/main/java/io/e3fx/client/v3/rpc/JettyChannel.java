@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.eclipse.jetty.client.AsyncRequestContent;
 import org.eclipse.jetty.client.HttpClient;
@@ -106,15 +105,14 @@ final class JettyChannel implements GrpcChannel {
 
     private Call open(Start start, Duration timeout, Sender sender) throws IOException, InterruptedException {
         AsyncRequestContent content = new AsyncRequestContent(CONTENT_TYPE);
+        boolean isBidirectional = !start.idleTimeout().isPositive();
         for (int i = 0; i < start.messages().size(); i++) {
             // Send END_STREAM with the last message. A separate END_STREAM frame could arrive after etcd has responded.
             // etcd would then reset the stream.
-            boolean isLast =
-                    start.idleTimeout().isPositive() && i == start.messages().size() - 1;
+            boolean isLast = !isBidirectional && i == start.messages().size() - 1;
             content.write(isLast, start.messages().get(i), Callback.NOOP);
         }
         ResponseBuffer response = new ResponseBuffer();
-        AtomicBoolean isSent = new AtomicBoolean();
         Request request = client.newRequest(start.endpoint(), start.path())
                 .tag(pools.getOrDefault(start.endpoint(), 0))
                 .method(HttpMethod.POST)
@@ -124,10 +122,10 @@ final class JettyChannel implements GrpcChannel {
                     start.metadata().forEach(fields::put);
                     fields.put(new ConnectionFrames.CallHeader(response));
                 })
-                .onRequestSuccess(_ -> isSent.set(true))
                 .body(content);
         client.failWithConnection(request);
-        Call call = new JettyCall(request, content, isSent, send(request, response, timeout, sender), response);
+        Call call =
+                new JettyCall(request, content, isBidirectional, send(request, response, timeout, sender), response);
         options.environment().ports().ifPresent(ports -> ports.grpcResponded(start.endpoint()));
         return call;
     }
@@ -165,7 +163,7 @@ final class JettyChannel implements GrpcChannel {
     private record JettyCall(
             Request request,
             AsyncRequestContent requests,
-            AtomicBoolean isSent,
+            boolean isBidirectional,
             MetaData.Response head,
             ResponseBuffer body)
             implements Call {
@@ -201,8 +199,9 @@ final class JettyChannel implements GrpcChannel {
         @Override
         public void cancel() {
             body.close();
-            // The reader can finish before Jetty does, and an abort would then reset a stream that has ended.
-            if (!isSent.get() || !body.isFullyRead()) {
+            // The reader can finish before Jetty has reported the end of the request or the response. An abort would
+            // then reset a stream that has ended, and free its slot while Jetty still counts it.
+            if (isBidirectional || !body.isFullyRead()) {
                 var _ = request.abort(new IOException("closed"));
             }
         }

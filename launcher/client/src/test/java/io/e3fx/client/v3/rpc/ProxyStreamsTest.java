@@ -24,6 +24,7 @@ import org.eclipse.jetty.http2.api.Session;
 import org.eclipse.jetty.http2.api.Stream;
 import org.eclipse.jetty.http2.api.server.ServerSessionListener;
 import org.eclipse.jetty.http2.frames.DataFrame;
+import org.eclipse.jetty.http2.frames.Frame;
 import org.eclipse.jetty.http2.frames.GoAwayFrame;
 import org.eclipse.jetty.http2.frames.HeadersFrame;
 import org.eclipse.jetty.http2.frames.ResetFrame;
@@ -48,6 +49,7 @@ class ProxyStreamsTest {
     private final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
     private final AtomicInteger received = new AtomicInteger();
     private final AtomicInteger connections = new AtomicInteger();
+    private final AtomicInteger resets = new AtomicInteger();
     private final Server proxy = new Server();
     private V3Calls calls;
 
@@ -101,6 +103,7 @@ class ProxyStreamsTest {
         calls.via(member).call(V3Method.STATUS, StatusRequest.getDefaultInstance());
         assertThat(received).hasValueGreaterThan(64);
         assertThat(connections).hasValue(1);
+        assertThat(resets).hasValue(0);
     }
 
     private void write() throws Exception {
@@ -112,6 +115,14 @@ class ProxyStreamsTest {
         @Override
         public Map<Integer, Integer> onPreface(Session session) {
             connections.incrementAndGet();
+            var _ = ((HTTP2Session) session).addEventListener(new HTTP2Session.FrameListener() {
+                @Override
+                public void onIncomingFrame(Session source, Frame frame) {
+                    if (frame instanceof ResetFrame) {
+                        resets.incrementAndGet();
+                    }
+                }
+            });
             return Map.of(SettingsFrame.MAX_CONCURRENT_STREAMS, 2);
         }
 

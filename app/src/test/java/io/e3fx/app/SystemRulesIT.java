@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
@@ -119,9 +120,11 @@ class SystemRulesIT {
     /** Runs the selected tests in the JVM that has the rules of the system {@code arguments[0]}. */
     public static void main(String[] arguments) {
         LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request();
-        for (String name : System.getProperty(PROPERTY, DEFAULT_TESTS).split(",", -1)) {
-            windowTests(name).forEach(type -> request.selectors(selectClass(type)));
-        }
+        // As in Maven, no unit test follows an IT, which may leave an app running or the primary stage resized.
+        Stream.of(System.getProperty(PROPERTY, DEFAULT_TESTS).split(",", -1))
+                .flatMap(name -> windowTests(name).stream())
+                .sorted(Comparator.comparing(type -> type.getName().endsWith("IT")))
+                .forEach(type -> request.selectors(selectClass(type)));
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
         LauncherFactory.create().execute(request.build(), listener);
 

@@ -73,17 +73,17 @@ class ArchitectureTest {
             keys.browser: keys.tree ui
             keys.drafts: session.. ui.diff
             keys.editor: format keys.drafts session.. ui ui.diff ui.text ui.value v2
-            keys.events: keys.tree keys.undo page session.. ui ui.diff ui.value
+            keys.events: keys.tree keys.changes page session.. ui ui.diff ui.value
             keys.history: keys.editor keys.operations keys.tree page session.. ui ui.diff ui.value
-            keys.importexport: copyas paste format keys.editor keys.operations keys.tree keys.undo page session.. ui ui.diff \
+            keys.importexport: copyas paste format keys.editor keys.operations keys.tree keys.changes page session.. ui ui.diff \
                 ui.value
-            keys.operations: copyas format keys.browser keys.editor keys.tree keys.undo page session.. ui ui.diff \
+            keys.operations: copyas format keys.browser keys.editor keys.tree keys.changes page session.. ui ui.diff \
                 ui.value v2
             keys.search: format keys.browser keys.drafts keys.editor keys.operations keys.tree page session.. ui ui.text \
                 ui.value
             keys.tabs: keys.drafts keys.editor keys.tree page session.connection ui ui.diff
             keys.tree: format session.. ui
-            keys.undo: copyas format keys.editor keys.tree page session.. ui ui.diff
+            keys.changes: copyas format keys.editor keys.tree page session.. ui ui.diff
             local: cluster.members connect.snapshot local.experiments page session.changes session.connection ui
             local.experiments: cluster.timeline page session.changes ui
             local.logs: cluster.members local page session.. ui ui.text ui.value
@@ -105,7 +105,7 @@ class ArchitectureTest {
             shell.settings: connect keys.browser keys.tabs keys.tree session.. ui
             shell.workspace: cluster.auth cluster.health cluster.leases cluster.maintenance cluster.members \
                 cluster.timeline cluster.usage connect.snapshot console keys.browser keys.editor keys.events \
-                keys.history keys.importexport keys.operations keys.search keys.tabs keys.tree keys.undo local \
+                keys.history keys.importexport keys.operations keys.search keys.tabs keys.tree keys.changes local \
                 cluster.activity local.experiments local.logs cluster.clients page session.. shell.settings ssh ui \
                 ui.diff ui.text ui.value
             ssh:

@@ -4,8 +4,8 @@ import static io.e3fx.testkit.ExternalProgram.ETCD;
 import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.keys.undo.ChangesTool;
-import io.e3fx.app.keys.undo.Task;
+import io.e3fx.app.keys.changes.ChangesTool;
+import io.e3fx.app.keys.changes.Task;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.ui.FxExtension;

@@ -3,7 +3,7 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.connect.Connection;
-import io.e3fx.app.keys.undo.ChangesTool;
+import io.e3fx.app.keys.changes.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.ClusterRow;
 import io.e3fx.app.ui.FxExtension;

@@ -3,9 +3,9 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.cluster.leases.LeasesTool;
+import io.e3fx.app.keys.changes.ChangesTool;
 import io.e3fx.app.keys.search.Hit;
 import io.e3fx.app.keys.search.SearchTool;
-import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.FxExtension;

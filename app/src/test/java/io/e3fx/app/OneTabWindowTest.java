@@ -2,9 +2,9 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.changes.ChangesTool;
 import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.keys.operations.WriteForm;
-import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.e3fx.app.cluster.auth.AccountsTool;
-import io.e3fx.app.keys.undo.ChangesTool;
+import io.e3fx.app.keys.changes.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;

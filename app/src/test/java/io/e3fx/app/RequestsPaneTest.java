@@ -2,7 +2,7 @@ package io.e3fx.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.keys.undo.ChangesTool;
+import io.e3fx.app.keys.changes.ChangesTool;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.session.requests.CommandCalls;

@@ -3,8 +3,8 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.e3fx.app.keys.changes.ChangesTool;
 import io.e3fx.app.keys.tree.LineId;
-import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.workspace.Workspace;

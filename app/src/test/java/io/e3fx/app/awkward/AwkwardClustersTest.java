@@ -2,7 +2,7 @@ package io.e3fx.app.awkward;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.keys.undo.TasksViewModel;
+import io.e3fx.app.keys.changes.TasksViewModel;
 import io.e3fx.keyspace.plan.PlanRun;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.tree.TtlRun;

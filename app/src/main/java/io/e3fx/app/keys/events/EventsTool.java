@@ -3,7 +3,7 @@ package io.e3fx.app.keys.events;
 import static io.e3fx.app.page.Needs.Condition.KEYS_SHOWN;
 import static io.e3fx.app.page.Needs.Condition.SELECTED_PATH;
 
-import io.e3fx.app.keys.undo.UndoViewModel;
+import io.e3fx.app.keys.changes.UndoViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;

@@ -60,7 +60,7 @@ final class TimeTravelViewModel {
     private final Latest marking;
     private final ReadOnlyObjectWrapper<State> state =
             new ReadOnlyObjectWrapper<>(new State(0, 1, 1, false, "", false));
-    private ChangeLog log;
+    private RevisionHistory log;
     private Optional<ChangeMarks> marks = Optional.empty();
     private long revision;
     private long oldest = 1;
@@ -81,7 +81,7 @@ final class TimeTravelViewModel {
 
         checking = new Latest(page.context().background());
         marking = new Latest(page.context().background());
-        log = new ChangeLog(page, this::logUpdated);
+        log = new RevisionHistory(page, this::logUpdated);
         page.scope().add(cluster.sourceProperty().subscribe((_, _) -> sourceChanged()));
         page.scope().add(this::stop);
         cluster.onWatchUpdates(this::accept);
@@ -223,7 +223,7 @@ final class TimeTravelViewModel {
 
     private void resetLog() {
         log.cancel();
-        log = new ChangeLog(page, this::logUpdated);
+        log = new RevisionHistory(page, this::logUpdated);
     }
 
     private void logUpdated() {
@@ -248,7 +248,7 @@ final class TimeTravelViewModel {
                         log.changes().listIterator(known.size()).forEachRemaining(built::accept);
                         showMarks(Optional.of(built));
                     });
-        } else if (newest - since <= ChangeLog.MAX_CHEAP_REVISIONS) {
+        } else if (newest - since <= RevisionHistory.MAX_CHEAP_REVISIONS) {
             log.extendIfCheap(oldest, newest);
         }
         showMarks(Optional.empty());
@@ -261,7 +261,7 @@ final class TimeTravelViewModel {
             if (revision == 0 || isNarrowed) {
                 continue;
             }
-            if (update instanceof WatchUpdate.Reload || log.changes().size() > 2 * ChangeLog.MAX_CHANGES) {
+            if (update instanceof WatchUpdate.Reload || log.changes().size() > 2 * RevisionHistory.MAX_CHANGES) {
                 resetLog();
                 mark();
             } else if (update instanceof WatchUpdate.Changed(Event event) && isWrite(event)) {

@@ -1,10 +1,10 @@
 package io.e3fx.app.keys.importexport;
 
 import io.e3fx.app.copyas.PutLines;
+import io.e3fx.app.keys.changes.TasksViewModel;
+import io.e3fx.app.keys.changes.UndoViewModel;
 import io.e3fx.app.keys.operations.KeyScope;
 import io.e3fx.app.keys.operations.OperationCommands;
-import io.e3fx.app.keys.undo.TasksViewModel;
-import io.e3fx.app.keys.undo.UndoViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;

@@ -1,10 +1,10 @@
 package io.e3fx.app.keys.operations;
 
 import io.e3fx.app.keys.browser.TreeDrops;
-import io.e3fx.app.keys.undo.ChangeTexts;
-import io.e3fx.app.keys.undo.TasksViewModel;
-import io.e3fx.app.keys.undo.UndoCommands;
-import io.e3fx.app.keys.undo.UndoViewModel;
+import io.e3fx.app.keys.changes.ChangeTexts;
+import io.e3fx.app.keys.changes.TasksViewModel;
+import io.e3fx.app.keys.changes.UndoCommands;
+import io.e3fx.app.keys.changes.UndoViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;

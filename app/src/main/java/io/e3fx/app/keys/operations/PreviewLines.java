@@ -1,8 +1,8 @@
 package io.e3fx.app.keys.operations;
 
 import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.keys.changes.ChangeTexts;
 import io.e3fx.app.keys.tree.TreeEntry;
-import io.e3fx.app.keys.undo.ChangeTexts;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ChangeText;

@@ -1,4 +1,4 @@
-/** The stored log of what the user has changed through each connection. */
+/** The stored log of My changes, for each connection. {@code keys.changes} shows it. */
 @NullMarked
 package io.e3fx.app.session.changes;
 

@@ -1,7 +1,7 @@
 package io.e3fx.app.shell.workspace;
 
-import io.e3fx.app.keys.undo.ChangeTexts;
-import io.e3fx.app.keys.undo.Task;
+import io.e3fx.app.keys.changes.ChangeTexts;
+import io.e3fx.app.keys.changes.Task;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.ui.Form;

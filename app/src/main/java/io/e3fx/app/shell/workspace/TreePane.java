@@ -2,11 +2,11 @@ package io.e3fx.app.shell.workspace;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.browser.KeyTreeView;
+import io.e3fx.app.keys.changes.ChangesTool;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.Selection;
-import io.e3fx.app.keys.undo.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.PageContext;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.e3fx.app.CuttableProxy;
 import io.e3fx.app.OneMember;
-import io.e3fx.app.keys.undo.TasksViewModel;
-import io.e3fx.app.keys.undo.UndoViewModel;
+import io.e3fx.app.keys.changes.TasksViewModel;
+import io.e3fx.app.keys.changes.UndoViewModel;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Background;

@@ -1,4 +1,4 @@
-package io.e3fx.app.keys.undo;
+package io.e3fx.app.keys.changes;
 
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeResult;

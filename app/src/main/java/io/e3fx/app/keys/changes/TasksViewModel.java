@@ -1,6 +1,6 @@
-package io.e3fx.app.keys.undo;
+package io.e3fx.app.keys.changes;
 
-import io.e3fx.app.keys.undo.Task.State;
+import io.e3fx.app.keys.changes.Task.State;
 import io.e3fx.app.session.changes.ChangeIntent;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeResult;

@@ -21,7 +21,7 @@ import java.util.Optional;
  * <p>The cost of a history read is unknown beforehand. Aborting the read does not help, because etcd still scans all
  * requested revisions. So reads that the user has not asked for go back only in small steps.
  */
-final class ChangeLog {
+final class RevisionHistory {
 
     static final int MAX_CHANGES = 250_000;
 
@@ -68,7 +68,7 @@ final class ChangeLog {
     private boolean isCheap = true;
     private boolean isReading;
 
-    ChangeLog(Page page, Runnable updated) {
+    RevisionHistory(Page page, Runnable updated) {
         past = page.session().past().orElseThrow();
         store = page.session().pastRevisions().orElseThrow();
         top = page.cluster().keys().top();

@@ -1,4 +1,4 @@
-package io.e3fx.app.keys.undo;
+package io.e3fx.app.keys.changes;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.page.Availability.Need;

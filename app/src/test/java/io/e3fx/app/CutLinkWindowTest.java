@@ -27,7 +27,7 @@ class CutLinkWindowTest extends KitWindow {
         assertThat(cluster.entries()).isEmpty();
         assertThat(texts())
                 .contains("100 items may have been changed")
-                .doesNotContain("Nothing was changed", "skipped or failed");
+                .doesNotContain("Nothing was changed", "Kept", "Skipped", "failed.");
 
         put("/other", "");
         cluster.compact(cluster.revision());

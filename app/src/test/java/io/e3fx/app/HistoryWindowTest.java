@@ -406,7 +406,7 @@ class HistoryWindowTest extends KitWindow {
         driver.expect("the deletion", () -> driver.shows("Restore 11 keys"));
         put("/jobs/00003", "theirs");
         driver.click("#dialog-action");
-        driver.expect("the report", () -> driver.showsToast("Created 10 keys. 1 skipped or failed."));
+        driver.expect("the report", () -> driver.showsToast("Created 10 keys. Kept 1 key."));
         assertThat(count("/jobs/")).isEqualTo(12);
         assertThat(get("/jobs/00003") + get("/jobs/00004") + get("/app/a")).isEqualTo("theirsjob4");
     }

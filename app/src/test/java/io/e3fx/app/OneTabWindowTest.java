@@ -181,7 +181,7 @@ class OneTabWindowTest extends KitWindow {
         put("/d/later", "2");
         driver.click("Delete 1 key");
 
-        driver.expect("the report", () -> driver.showsToast("Deleted 1 key. 1 skipped or failed."));
+        driver.expect("the report", () -> driver.showsToast("Deleted 1 key. Kept 1 key."));
         driver.reveal("/d/later");
         driver.expect("the later key", () -> driver.value().equals("2"));
     }

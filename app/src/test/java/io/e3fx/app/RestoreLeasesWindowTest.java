@@ -64,7 +64,7 @@ class RestoreLeasesWindowTest extends KitWindow {
         cluster.expireLease(ending);
         driver.click("#dialog-action");
 
-        driver.expect("the report", () -> driver.showsToast("1 skipped or failed"));
+        driver.expect("the report", () -> driver.showsToast("Skipped 1 item"));
         assertThat(leaseOf("/svc/ended")).isZero();
         assertThat(cluster.entry("/svc/ending")).isEmpty();
     }

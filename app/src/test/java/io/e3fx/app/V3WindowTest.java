@@ -150,7 +150,7 @@ class V3WindowTest extends KitWindow {
         driver.expect("the keys", () -> driver.showsPartly("Delete 3 keys"));
         put("app:late", "kept");
         driver.click("#dialog-action");
-        driver.expect("the report", () -> driver.showsToast("Deleted 3 keys. 1 skipped or failed."));
+        driver.expect("the report", () -> driver.showsToast("Deleted 3 keys. Kept 1 key."));
         assertThat(driver.showsToast("added after the preview")).isTrue();
         assertThat(get("app:data:host")).isEmpty();
         assertThat(get("app:late")).isEqualTo("kept");

@@ -16,6 +16,9 @@ public interface WindowHost {
     /** Shows a message with a button, for longer than a plain toast. It closes when {@code isDone} becomes true. */
     void toastWithAction(String message, String action, Runnable run, ObservableValue<Boolean> isDone);
 
+    /** Shows something that is neither a success nor an error. */
+    void advise(String message);
+
     /** Like {@link #toastWithAction}, for a risk and its remedy. */
     void advise(String message, String action, Runnable run, ObservableValue<Boolean> isDone);
 

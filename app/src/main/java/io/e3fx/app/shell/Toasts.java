@@ -86,6 +86,10 @@ final class Toasts extends VBox {
         offer(show(message, Icon.CHECK, Styles.SUCCESS, DURATION_WITH_ACTION), action, run, isDone);
     }
 
+    void advise(Message message) {
+        show(message, Icon.WARNING, Styles.WARNING, LONG);
+    }
+
     void advise(Message message, String action, Runnable run, ObservableValue<Boolean> isDone) {
         offer(show(message, Icon.WARNING, Styles.WARNING, DURATION_WITH_ACTION), action, run, isDone);
     }

@@ -46,6 +46,11 @@ class WindowMessages implements WindowHost {
     }
 
     @Override
+    public void advise(String message) {
+        toasts.advise(named(message));
+    }
+
+    @Override
     public void advise(String message, String action, Runnable run, ObservableValue<Boolean> isDone) {
         toasts.advise(named(message), action, run, isDone);
     }

@@ -242,6 +242,9 @@ class WorkspaceTest {
         public void toastWithAction(String message, String action, Runnable run, ObservableValue<Boolean> isDone) {}
 
         @Override
+        public void advise(String message) {}
+
+        @Override
         public void advise(String message, String action, Runnable run, ObservableValue<Boolean> isDone) {}
 
         @Override

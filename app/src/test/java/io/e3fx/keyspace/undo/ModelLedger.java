@@ -102,7 +102,7 @@ final class ModelLedger {
     /** Checks that no step that a pass has written is counted as failed. Keys that were added count as failed too. */
     void checkFailures(TaskReport report, Pass pass) {
         int reached = pass == Pass.UNDO ? everApplied.size() - inEffect.size() : inEffect.size();
-        assertThat(report.failedCount())
+        assertThat(report.left().count())
                 .as("failed keys")
                 .isLessThanOrEqualTo(steps.size() - reached + foreign.touched().size() + ambiguous.size());
     }

@@ -229,7 +229,8 @@ final class ModelOutages {
         });
         link.restore();
         log.add("  %s: %s, %d failed, %d unknown"
-                .formatted(report.end(), report.applied().counts(), report.failedCount(), report.unknownCount()));
+                .formatted(
+                        report.end(), report.applied().counts(), report.left().count(), report.unknownCount()));
         int writtenCount = follow(task);
         // After a late request, the report may have the totals of all passes. Those are checked once they are settled.
         if (!hasLateRequest) {

@@ -83,7 +83,7 @@ class RealEtcdOutageIT {
         ModelOperation move = fill(1000).transfer(Plan.Kind.MOVE, root + "/a", root + "/b", OnExisting.SKIP);
         TaskReport report = run(start(move), 16, Fault.LOSE_RESPONSE);
         assertThat(report.unknownCount()).isPositive().isEqualTo(1000 - report.doneCount());
-        assertThat(report.failedCount()).isZero();
+        assertThat(report.left().count()).isZero();
         settlesAs(move, 1000);
         undoRestoresAll(move);
     }
@@ -123,7 +123,7 @@ class RealEtcdOutageIT {
         ModelOperation delete = fill(3).delete(List.copyOf(expected.keySet()));
         run(start(delete), 0, Fault.DELAY_REQUEST);
         TaskReport report = run(resume(delete), 0, Fault.CUT_AFTERWARDS);
-        assertThat(report.failedCount()).isZero();
+        assertThat(report.left().count()).isZero();
         assertThat(report.unknownCount()).isEqualTo(3);
         settlesAs(delete, 3);
         undoRestoresAll(delete);
@@ -154,7 +154,7 @@ class RealEtcdOutageIT {
     private void losesResponse(ModelOperation delete, int faultyWrite, int deletedCount) throws Exception {
         TaskReport report = run(start(delete), faultyWrite, Fault.LOSE_RESPONSE);
         assertThat(report.unknownCount()).isEqualTo(deletedCount);
-        assertThat(report.failedCount()).isZero();
+        assertThat(report.left().count()).isZero();
         settlesAs(delete, deletedCount);
         undoRestoresAll(delete);
     }
@@ -163,7 +163,7 @@ class RealEtcdOutageIT {
         app.settle(LoggedEntry::isBusy);
         TaskReport report = app.entry(operation).orElseThrow().summary().report();
         assertThat(report.doneCount()).isEqualTo(doneCount);
-        assertThat(report.failedCount() + report.unknownCount()).isZero();
+        assertThat(report.left().count() + report.unknownCount()).isZero();
         assertThat(cluster.snapshot(root + "/a", 0).keys()).hasSize(expected.size() - doneCount);
     }
 

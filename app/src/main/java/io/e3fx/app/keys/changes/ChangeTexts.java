@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.changes;
 
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.WindowHost;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.session.connection.ShownErrors;
@@ -13,6 +14,7 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.LeftKeys;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
@@ -136,30 +138,43 @@ public final class ChangeTexts {
                 });
     }
 
-    /** Says how many keys were changed, may have been changed, and were skipped. */
+    /** Says how many keys were changed, may have been changed, and were left. */
     String counts(TaskReport report) {
-        int failedCount = report.failedCount();
+        LeftKeys left = report.left();
         int unknownCount = report.unknownCount();
         boolean isOnlyUnknown = report.end() == TaskReport.End.UNKNOWN
                 || (unknownCount > 0 && report.applied().equals(KeyTally.NONE));
         return texts.join(
                 isOnlyUnknown ? "" : texts.get("report.done", report.applied().doneText(texts)),
                 unknownCount == 0 ? "" : texts.get("report.unconfirmed", unknownCount),
-                failedCount == 0 ? "" : texts.get("report.left", failedCount));
+                texts.ifAny("report.kept", left.keptCount()),
+                texts.ifAny("report.skipped", left.skippedCount()),
+                texts.ifAny("report.failed", left.failedCount()));
     }
 
     /**
      * Appends one of the task's failures to the summary. Prefers an unknown outcome, then the failure that stopped the
-     * task, and then the first failure.
+     * task, then an error, and then the first key that was left.
      */
     public String withReason(String summary, TaskReport report) {
         return report.failures().stream()
-                .max(Comparator.comparing(TaskFailure::isUnknown).thenComparing(TaskFailure::isFatal))
+                .max(Comparator.comparing(TaskFailure::isUnknown)
+                        .thenComparing(TaskFailure::isFatal)
+                        .thenComparing(failure -> failure.leftAs() == LeftKeys.Reason.FAILED))
                 .map(failure -> failure instanceof TaskFailure.LogFailed || failure instanceof TaskFailure.NearQuota
                         ? describeFailure(failure)
                         : texts.get("changes.notApplied", key(failure.key()), describeFailure(failure)))
                 .map(reason -> summary + "\n" + reason)
                 .orElse(summary);
+    }
+
+    /** Shows the result of a task that has not done everything: as an error only if it has failed. */
+    public void showIncomplete(String summary, TaskReport report, WindowHost host) {
+        if (report.hasFailed()) {
+            host.warn(withReason(summary, report));
+        } else {
+            host.advise(withReason(summary, report));
+        }
     }
 
     /** Explains why a key was left unchanged. */
@@ -170,6 +185,7 @@ public final class ChangeTexts {
             when wanted.isEmpty() && cause.is(EtcdException.Reason.NO_SPACE) -> texts.get("delete.full");
             case TaskFailure.Unsuccessful write -> describe(write.outcome());
             case TaskFailure.Added _ -> texts.get("taskFailure.added");
+            case TaskFailure.NotSelected _ -> texts.get("taskFailure.notSelected");
             case TaskFailure.LogFailed failed -> texts.get("taskFailure.log." + failed.cause(), failed.details());
             case TaskFailure.OtherHistory _ -> texts.get("taskFailure.otherHistory");
             case TaskFailure.NearQuota full -> full.describe(texts);

@@ -66,7 +66,7 @@ public final class UndoCommands implements UndoViewModel.Prompts {
         if (report.isAllDone()) {
             page.host().toast(message);
         } else {
-            page.host().warn(texts.withReason(message, report));
+            texts.showIncomplete(message, report, page.host());
         }
     }
 
@@ -147,7 +147,7 @@ public final class UndoCommands implements UndoViewModel.Prompts {
         } else {
             String task =
                     texts.task(new TaskLabel(direction == Direction.UNDO ? Activity.UNDO : Activity.REDO, subject));
-            page.host().warn(texts.withReason(page.text("tasks.summary", task, texts.report(report)), report));
+            texts.showIncomplete(page.text("tasks.summary", task, texts.report(report)), report, page.host());
         }
     }
 

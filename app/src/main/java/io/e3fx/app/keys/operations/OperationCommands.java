@@ -263,13 +263,18 @@ public final class OperationCommands implements TreeDrops {
         String message = context.texts().join(texts.result(label, report), omitted);
         if (report.isAllDone() && omitted.isEmpty()) {
             done(message, number);
-        } else if (report.doneCount() > 0 && canUndo(number)) {
-            host.warn(
-                    texts.withReason(message, report),
-                    page.text("changes.undo"),
-                    () -> undo.undoOrRedo(number, Direction.UNDO));
+            return;
+        }
+        if (report.doneCount() == 0 || !canUndo(number)) {
+            texts.showIncomplete(message, report, host);
+            return;
+        }
+        String explained = texts.withReason(message, report);
+        Runnable revert = () -> undo.undoOrRedo(number, Direction.UNDO);
+        if (report.hasFailed()) {
+            host.warn(explained, page.text("changes.undo"), revert);
         } else {
-            host.warn(texts.withReason(message, report));
+            host.advise(explained, page.text("changes.undo"), revert, undo.undone(number));
         }
     }
 

@@ -267,6 +267,21 @@ public final class Plan implements AutoCloseable {
         return puts.inWriteOrder();
     }
 
+    /**
+     * Returns the puts that are not selected, and without which a move or a copy is incomplete: all of a move, and those of
+     * a copy whose target has another value. The rows of a comparison are independent, so it has none.
+     */
+    List<PlanItem<KeyEntry>> leftPuts() {
+        if (!puts.hasAllDirectories()) {
+            return List.of();
+        }
+        BitSet rows = puts.index().rowsExcept(puts.selected());
+        if (kind() != Kind.MOVE) {
+            rows.and(puts.index().rows(TargetState.TAKEN));
+        }
+        return puts.list(rows.stream());
+    }
+
     /** Whether the target is also a source of this v3 move, so that it may be written only after it has moved. */
     public boolean isVacated(PlanItem<KeyEntry> item) {
         return origin.isVacated(item);

@@ -42,6 +42,12 @@ public record PlanRun(Destination destination, Plan plan, OperationLimits limits
 
         MutationTask task = new MutationTask(destination.keys(), monitor, limits.requestsInFlight());
 
+        for (PlanItem<KeyEntry> item : plan.leftPuts()) {
+            task.skip(
+                    isMove()
+                            ? new TaskFailure.NotSelected(item.source().key())
+                            : new TaskFailure.Exists(item.target()));
+        }
         if (plan.kind() == Plan.Kind.REPLACE && task.hasTransactions() && !plan.needsSeveralTransactions()) {
             putAllOrNone(task);
             return task.report();

@@ -100,7 +100,7 @@ public final class LoggedRun {
         try {
             script.writeTo(this);
             writeBlock();
-            log.append(new LogRecord.Prepared(task.report().failedCount()));
+            log.append(new LogRecord.Prepared(task.report().left().count()));
             return !task.shouldStop();
         } catch (EtcdException failure) {
             task.fail(TaskFailure.rejected(lastKey, failure), 0);

@@ -130,7 +130,7 @@ public final class PassRun {
                 report.failures().stream()
                         .filter(failure -> !failure.isConflict() && !(failure instanceof TaskFailure.Exists))
                         .toList(),
-                report.failedCount() - count,
+                report.left().withoutDoubtful(count),
                 report.unknownCount() + count,
                 report.end());
     }

@@ -3,6 +3,7 @@ package io.e3fx.keyspace.run;
 import io.e3fx.client.Key;
 import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.LeftKeys;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import java.time.Instant;
@@ -103,9 +104,9 @@ public record RunSummary(
                 || (phase == Phase.INTERRUPTED && remainingCount() > 0);
     }
 
-    /** Returns the totals of the latest pass. The log has no reasons for single failures. */
+    /** Returns the totals of the latest pass. The log has no reasons, so all keys that were left count as skipped. */
     public TaskReport report() {
-        int failedCount = switch (pass) {
+        int leftCount = switch (pass) {
             case APPLY -> skippedCount + count(StepState.SKIPPED::equals);
             case UNDO -> count(StepState.NOT_UNDONE::equals);
             case REDO -> phase == Phase.COMPLETE ? count(StepState.UNDONE::equals) : 0;
@@ -114,10 +115,10 @@ public record RunSummary(
         int unknownCount = openCount + count(StepState.UNPROVABLE::equals);
         return new TaskReport(
                 doneCount,
-                doneCount + failedCount + unknownCount + remainingCount(),
+                doneCount + leftCount + unknownCount + remainingCount(),
                 tally(pass, pass.applied()::equals),
                 List.of(),
-                failedCount,
+                LeftKeys.NONE.plus(LeftKeys.Reason.SKIPPED, leftCount),
                 unknownCount,
                 remainingCount() == 0 ? TaskReport.End.COMPLETE : TaskReport.End.STOPPED);
     }

@@ -69,9 +69,13 @@ public record KeyTally(Map<Effect, Integer> counts) {
 
     /**
      * Returns this tally with its writes treated as one atomic group. A group of exactly one put and one delete counts
-     * as a move. If that put overwrites a key, a replacement is counted too.
+     * as a move. If that put overwrites a key, a replacement is counted too. The two writes that move a v2 directory
+     * count as one.
      */
     public KeyTally asGroup() {
+        if (equals(of(Effect.DIRECTORY, 2))) {
+            return of(Effect.DIRECTORY, 1);
+        }
         boolean isMove = count(Effect.DELETE) == 1 && count(Effect.CREATE) + count(Effect.UPDATE) == 1;
         return isMove ? of(Effect.MOVE, 1).plus(of(Effect.REPLACE, count(Effect.UPDATE))) : this;
     }

@@ -41,7 +41,7 @@ public final class MutationTask {
     private KeyTally tally = KeyTally.NONE;
     private int doneCount;
     private int totalCount;
-    private int failedCount;
+    private LeftKeys left = LeftKeys.NONE;
     private int unknownCount;
     private int writtenBeforeRound;
     private long listedBytes;
@@ -187,7 +187,7 @@ public final class MutationTask {
         if (failure.isUnknown()) {
             unknownCount += keyCount;
         } else {
-            failedCount += keyCount;
+            left = left.plus(failure.leftAs(), keyCount);
         }
         isStopped |= failure.isFatal();
     }
@@ -257,7 +257,7 @@ public final class MutationTask {
         TaskReport.End end = isStopped
                 ? TaskReport.End.STOPPED
                 : monitor.isCancelled() && doneCount < totalCount ? TaskReport.End.CANCELLED : TaskReport.End.COMPLETE;
-        return new TaskReport(doneCount, totalCount, tally, failures, failedCount, unknownCount, end);
+        return new TaskReport(doneCount, totalCount, tally, failures, left, unknownCount, end);
     }
 
     /**

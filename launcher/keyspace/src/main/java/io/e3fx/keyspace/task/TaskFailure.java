@@ -33,6 +33,9 @@ public sealed interface TaskFailure {
     /** The key was added to a deleted or moved directory after the preview, and so it stays. */
     record Added(Key key) implements TaskFailure {}
 
+    /** The key stays at the source of a move, because its row in the preview was not selected. */
+    record NotSelected(Key key) implements TaskFailure {}
+
     /**
      * The task stopped, because its log on disk could not be written or read.
      *
@@ -121,6 +124,20 @@ public sealed interface TaskFailure {
 
     static TaskFailure rejected(Key key, EtcdException failure) {
         return new Unsuccessful(key, new WriteOutcome.Rejected(failure), Optional.empty());
+    }
+
+    /** Returns how the key is counted, unless its outcome {@linkplain #isUnknown is unknown}. */
+    default LeftKeys.Reason leftAs() {
+        return switch (this) {
+            case Unsuccessful(var _, WriteOutcome.Conflict conflict, var _) ->
+                conflict.current().isPresent() ? LeftKeys.Reason.KEPT : LeftKeys.Reason.SKIPPED;
+            case Added _, NotSelected _, Exists _ -> LeftKeys.Reason.KEPT;
+            case Blocked _, HiddenKeysRemain _, Expired _, Permanent _ -> LeftKeys.Reason.SKIPPED;
+            case Impossible(var _, UndoRejection rejection) ->
+                rejection == UndoRejection.EXPIRED ? LeftKeys.Reason.SKIPPED : LeftKeys.Reason.FAILED;
+            case Unsuccessful _, LogFailed _, OtherHistory _, NearQuota _, UnknownTtl _, LostBytes _ ->
+                LeftKeys.Reason.FAILED;
+        };
     }
 
     /** Whether the write was sent and may have been applied. */

@@ -9,15 +9,14 @@ import java.util.List;
  * @param totalCount the number of planned steps
  * @param applied the effects of the completed steps
  * @param failures the steps that were processed, but are not known to be applied; of very many, only the first
- * @param failedCount the number of keys that are known to be unchanged, including those of a directory
- * @param unknownCount the number of keys that may have been changed, counted in the same way
+ * @param unknownCount the number of keys that may have been changed, including those of a directory
  */
 public record TaskReport(
         int doneCount,
         int totalCount,
         KeyTally applied,
         List<TaskFailure> failures,
-        int failedCount,
+        LeftKeys left,
         int unknownCount,
         End end) {
 
@@ -45,13 +44,31 @@ public record TaskReport(
                 totalCount,
                 applied,
                 failures,
-                (int) failures.stream().filter(failure -> !failure.isUnknown()).count(),
+                left(failures),
                 (int) failures.stream().filter(TaskFailure::isUnknown).count(),
                 end);
     }
 
+    private static LeftKeys left(List<TaskFailure> failures) {
+        LeftKeys left = LeftKeys.NONE;
+        for (TaskFailure failure : failures) {
+            if (!failure.isUnknown()) {
+                left = left.plus(failure.leftAs(), 1);
+            }
+        }
+        return left;
+    }
+
+    /** Whether the task has met an error, or has changed nothing that it was meant to. Keeping some keys is no failure. */
+    public boolean hasFailed() {
+        if (isUncertain() || end == End.STOPPED || left.failedCount() > 0) {
+            return true;
+        }
+        return doneCount == 0 && left.count() > 0;
+    }
+
     public boolean isAllDone() {
-        return end == End.COMPLETE && failures.isEmpty() && failedCount + unknownCount == 0;
+        return end == End.COMPLETE && failures.isEmpty() && left.count() + unknownCount == 0;
     }
 
     public boolean isUncertain() {
@@ -67,7 +84,7 @@ public record TaskReport(
                 failures.stream()
                         .filter(failure -> !failure.isUnknown() && !failure.isFatal())
                         .toList(),
-                totals.failedCount,
+                totals.left,
                 totals.unknownCount,
                 totals.end);
     }

@@ -102,7 +102,7 @@ public final class TtlRun implements Job {
                 targets.size(),
                 report.applied(),
                 report.failures(),
-                report.failedCount(),
+                report.left(),
                 report.unknownCount(),
                 wasCancelled ? TaskReport.End.CANCELLED : report.end());
     }

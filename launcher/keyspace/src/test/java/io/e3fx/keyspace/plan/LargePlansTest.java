@@ -13,6 +13,7 @@ import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
+import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.DeleteCounter;
 import io.e3fx.keyspace.tree.DeletePreview;
@@ -124,7 +125,9 @@ class LargePlansTest {
         keys.use(api);
         keys.put("/s/a/k", "stays");
         keys.put("/s/b/k", "moves");
-        run(planner.plan(Transfer.to(Plan.Kind.MOVE, SOURCE, TARGET)).without(firstRow()));
+        run(
+                planner.plan(Transfer.to(Plan.Kind.MOVE, SOURCE, TARGET)).without(firstRow()),
+                new TaskFailure.NotSelected(Key.of("/s/a/k")));
         assertThat(keys.paths()).contains("/s/a/k", "/t/b/k").doesNotContain("/s/b/k", "/t/a/k", "/t/a");
     }
 
@@ -150,7 +153,7 @@ class LargePlansTest {
         return BitSet.valueOf(new long[] {1});
     }
 
-    private void run(Plan plan) {
+    private void run(Plan plan, TaskFailure... left) {
         TaskReport report = new PlanRun(TreePlanner.destination(keys), plan, LIMITS, kit.clock())
                 .run(new Job.Monitor() {
                     @Override
@@ -161,6 +164,6 @@ class LargePlansTest {
                     @Override
                     public void progress(int doneCount, int totalCount) {}
                 });
-        assertThat(report.failures()).isEmpty();
+        assertThat(report.failures()).containsExactly(left);
     }
 }

@@ -14,6 +14,7 @@ import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
+import io.e3fx.keyspace.task.LeftKeys;
 import io.e3fx.keyspace.task.QuotaGuard;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
@@ -176,7 +177,8 @@ class LoggedRunTest {
         TaskReport report = run(plan);
 
         assertThat(report.applied()).isEqualTo(KeyTally.of(isMove ? Effect.MOVE : Effect.DELETE, 199));
-        assertThat(report.failedCount()).isEqualTo(3);
+        assertThat(report.left()).isEqualTo(new LeftKeys(3, 0, 0));
+        assertThat(report.hasFailed()).isFalse();
         assertThat(keys.paths())
                 .filteredOn(path -> path.startsWith("/a/"))
                 .containsExactly("/a/7", "/a/early", "/a/late");

@@ -33,6 +33,9 @@ final class CsvFile {
     private static final String BASE64 = "base64";
     private static final List<String> COLUMNS = List.of("key", "value", "ttl", "encoding");
 
+    /** The first line of an export. */
+    static final String HEADER = BYTE_ORDER_MARK + String.join(",", COLUMNS) + "\n";
+
     /** The header of DBX's export. It escapes no formulas, and ends its rows with CRLF whatever its values contain. */
     private static final String DBX_HEADER = "Key,Value,Value Encoding,Revision,Version,Lease";
 
@@ -65,7 +68,7 @@ final class CsvFile {
 
     /** Writes the table after a byte-order mark, without which spreadsheets do not detect UTF-8. */
     static void write(Iterable<FileEntry> entries, Writer out) throws IOException {
-        out.append(BYTE_ORDER_MARK).append(String.join(",", COLUMNS)).append('\n');
+        out.append(HEADER);
         for (FileEntry entry : entries) {
             boolean isBase64 = !entry.value().isText()
                     || CONTROL_CHARACTER.matcher(entry.value().text()).find();

@@ -92,8 +92,20 @@ public record Export(
         }
     }
 
-    /** Writes any format but a folder to a stream, and closes it. After a failure, JSON is left unfinished. */
+    /** Writes any format but a folder to a stream, and closes it. After a failure, JSON and CSV are left unfinished. */
     public void write(OutputStream stream) throws IOException {
+        if (format != FileFormat.CSV) {
+            writeText(stream);
+            return;
+        }
+        try (stream) {
+            PipedCsv csv = new PipedCsv(stream);
+            writeText(csv);
+            csv.finish();
+        }
+    }
+
+    private void writeText(OutputStream stream) throws IOException {
         try (Writer out = new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8.newEncoder()))) {
             write(out, () -> false, _ -> {});
         } catch (JacksonIOException e) {

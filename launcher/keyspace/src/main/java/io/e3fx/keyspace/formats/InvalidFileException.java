@@ -15,6 +15,8 @@ public final class InvalidFileException extends Exception {
         MODIFIED,
         /** Standard input has no bytes. */
         EMPTY_INPUT,
+        /** Standard input has a CSV export that ends inside a row. */
+        TRUNCATED_INPUT,
         /** The file has only whitespace, which its format does not allow. */
         EMPTY_FILE,
         /** The clipboard has no text. */

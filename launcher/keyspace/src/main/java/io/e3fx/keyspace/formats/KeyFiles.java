@@ -151,6 +151,9 @@ public final class KeyFiles {
                 throw new InvalidFileException(Fault.EMPTY_INPUT);
             }
             out.flush();
+            if (PipedCsv.isTruncated(copy)) {
+                throw new InvalidFileException(Fault.TRUNCATED_INPUT);
+            }
             TextFile.Source source = () -> copy.readFrom(0);
             rejectEtcdctlOutput(source);
             TextFile text = new TextFile(source);

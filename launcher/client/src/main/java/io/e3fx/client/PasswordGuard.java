@@ -86,6 +86,11 @@ public final class PasswordGuard {
         seen.httpRecipients.put(endpoint, isRecipient);
     }
 
+    /** Records that an HTTP connection has closed, as it does when its port is forwarded elsewhere. */
+    public void httpConnectionClosed() {
+        seen.httpRecipients.clear();
+    }
+
     /** Records that another server may have taken the endpoint's place, so it must be checked again. */
     public void lost(Endpoint endpoint) {
         seen.httpRecipients.keySet().removeIf(each -> each.toAnyMember().equals(endpoint.toAnyMember()));

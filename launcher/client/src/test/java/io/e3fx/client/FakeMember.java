@@ -122,6 +122,11 @@ public final class FakeMember implements AutoCloseable {
     @Override
     public void close() throws IOException {
         server.close();
+        closeConnections();
+    }
+
+    /** Closes the connections that were made so far, and still accepts new ones. */
+    public void closeConnections() throws IOException {
         for (Socket socket : open) {
             socket.close();
         }

@@ -68,11 +68,17 @@ final class Http1Channel implements HttpChannel {
         this.secure = new JettyClient("https", options, () -> newClient(TlsTransport.create(options.limits())));
     }
 
-    private static HttpClient newClient(HttpClientTransport transport) {
+    private HttpClient newClient(HttpClientTransport transport) {
         HttpClient http = new HttpClient(transport);
         http.setMaxConnectionsPerDestination(MAX_CONNECTIONS_PER_MEMBER);
         http.setMaxRequestHeadersSize(MAX_HEADER_BYTES);
         http.setMaxResponseHeadersSize(MAX_HEADER_BYTES);
+        http.addBean(new Connection.Listener() {
+            @Override
+            public void onClosed(Connection connection) {
+                options.passwordGuard().httpConnectionClosed();
+            }
+        });
         return http;
     }
 

@@ -12,6 +12,7 @@ import io.e3fx.client.PasswordGuard;
 import io.e3fx.testkit.Untimed;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,30 @@ class PasswordRecipientTest {
         }
     }
 
+    @Test
+    void clusterThatTakesThePortBetweenTwoRequestsDoesNot() throws Exception {
+        AtomicReference<String> headers = new AtomicReference<>(FakeMember.INDEXES);
+        ClientOptions options = options(CLUSTER_ID);
+        try (FakeMember port =
+                        new FakeMember((_, out) -> FakeMember.write(out, 200, "application/json", headers.get(), "{}"));
+                Transport transport = new Transport(options)) {
+            read(transport, port);
+            read(transport, port);
+            assertThat(port.lines()).containsOnlyOnce("GET /v2/members");
+
+            headers.set("X-Etcd-Cluster-Id: 1\r\n");
+            port.requests().clear();
+            port.closeConnections();
+            while (options.passwordGuard().isHttpRecipient(port.endpoint()).isPresent()) {
+                assertThat(Thread.interrupted()).as("the test has timed out").isFalse();
+                Thread.yield();
+            }
+
+            assertThatThrownBy(() -> read(transport, port)).isInstanceOf(OtherClusterException.class);
+            assertThat(port.requests()).isNotEmpty().noneMatch(PasswordRecipientTest::hasPassword);
+        }
+    }
+
     private static boolean hasPassword(FakeMember.RecordedRequest request) {
         return request.header("Authorization").isPresent();
     }
@@ -65,12 +90,21 @@ class PasswordRecipientTest {
     }
 
     private static void read(FakeMember member, String expectedId) throws Exception {
+        try (Transport transport = new Transport(options(expectedId))) {
+            read(transport, member);
+        }
+    }
+
+    private static void read(Transport transport, FakeMember member) throws Exception {
+        try (Response response = transport.send(member.endpoint(), Request.get("/v2/keys/a"))) {
+            response.text();
+        }
+    }
+
+    private static ClientOptions options(String expectedId) {
         ClientOptions options = Untimed.options().withCredentials(new Credentials("anna", "secret"));
         ClusterIdentity expected =
                 new ClusterIdentity("/", options.scheduler(), Optional.of(expectedId), new PasswordGuard.Sightings());
-        try (Transport transport = new Transport(options.withPasswordGuard(expected.passwordGuard()));
-                Response response = transport.send(member.endpoint(), Request.get("/v2/keys/a"))) {
-            response.text();
-        }
+        return options.withPasswordGuard(expected.passwordGuard());
     }
 }

@@ -55,8 +55,8 @@ class PasswordRecipientTest {
     void clusterThatTakesThePortBetweenTwoRequestsDoesNot() throws Exception {
         AtomicReference<String> headers = new AtomicReference<>(FakeMember.INDEXES);
         ClientOptions options = options(CLUSTER_ID);
-        try (FakeMember port =
-                        new FakeMember((_, out) -> FakeMember.write(out, 200, "application/json", headers.get(), "{}"));
+        try (FakeMember port = new FakeMember(
+                        (_, out) -> FakeMember.write(out, 200, "application/json", headers.get(), "{}"));
                 Transport transport = new Transport(options)) {
             read(transport, port);
             read(transport, port);

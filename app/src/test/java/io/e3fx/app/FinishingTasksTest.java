@@ -322,6 +322,8 @@ class FinishingTasksTest extends EditorWindow {
         driver.expect("the key that is left out", () -> driver.shows("The value has no match"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         assertThat(cluster.revision()).isEqualTo(revision);
+        assertThat(driver.showsPartly("“$” may be misread")).isTrue();
+        driver.click("1 to check first");
         driver.click("Replace in 3 values");
 
         assertThat(cluster.revision()).isEqualTo(revision + 1);

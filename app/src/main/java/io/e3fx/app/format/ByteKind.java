@@ -37,20 +37,10 @@ public enum ByteKind {
         if (KubernetesObject.of(value).isPresent()) {
             return value.isText() ? KUBERNETES_JSON : KUBERNETES;
         }
-        if (isProtobuf(value)) {
+        if (Protobuf.isMessage(ByteString.copyFrom(value.toArray()))) {
             return PROTOBUF;
         }
         return value.isText() ? TEXT : OTHER;
-    }
-
-    private static boolean isProtobuf(Bytes value) {
-        // Fast path that avoids a copy: reject text that starts with a printable character. A message normally starts
-        // with a control character, namely the tag of field 1, 2 or 3.
-        if (value.isEmpty()
-                || (value.isText() && Byte.toUnsignedInt(value.slice(0, 1).toArray()[0]) >= ' ')) {
-            return false;
-        }
-        return Protobuf.isMessage(ByteString.copyFrom(value.toArray()));
     }
 
     /** Whether the value is edited as text. */

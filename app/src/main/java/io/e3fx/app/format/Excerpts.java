@@ -7,7 +7,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Shortens values to one line, so that what distinguishes them remains. Stateless. */
-final class Excerpts {
+public final class Excerpts {
 
     private static final int MAX_CHARS = 48;
 
@@ -66,7 +66,8 @@ final class Excerpts {
         return out.toString();
     }
 
-    static boolean isInvisible(int c) {
+    /** Whether the character is invisible, or only looks like a space. */
+    public static boolean isInvisible(int c) {
         return Character.isISOControl(c)
                 || Character.getType(c) == Character.FORMAT
                 || (c != ' ' && Character.isSpaceChar(c));

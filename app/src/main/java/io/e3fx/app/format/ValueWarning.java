@@ -1,9 +1,11 @@
 package io.e3fx.app.format;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.keyspace.syntax.Formats;
+import io.e3fx.kubernetes.Protobuf;
 import java.util.Optional;
 
 /** A warning to show before a value is written. Immutable. */
@@ -27,6 +29,19 @@ public sealed interface ValueWarning {
                 count++;
             }
             return count == 0 || !value.isText() ? Optional.empty() : Optional.of(new LostBytes(count));
+        }
+    }
+
+    /** The old value is both text and a protobuf message, and the new one's lengths no longer fit its strings. */
+    record BrokenMessage() implements ValueWarning {
+
+        public static Optional<BrokenMessage> of(Bytes before, Bytes value) {
+            ByteString old = ByteString.copyFrom(before.toArray());
+            if (!Protobuf.isText(old) || !Protobuf.hasStringField(old)) {
+                return Optional.empty();
+            }
+            boolean isIntact = Protobuf.hasStringField(ByteString.copyFrom(value.toArray()));
+            return isIntact ? Optional.empty() : Optional.of(new BrokenMessage());
         }
     }
 
@@ -61,6 +76,7 @@ public sealed interface ValueWarning {
     static Optional<ValueWarning> of(Bytes before, Bytes value) {
         return LostBytes.of(value)
                 .<ValueWarning>map(warning -> warning)
+                .or(() -> BrokenMessage.of(before, value))
                 .or(() -> Broken.of(before.text(), value.text()));
     }
 

@@ -31,6 +31,21 @@ public final class Protobuf {
         }
     }
 
+    /**
+     * Whether the bytes are a message with a string in it, and with its fields in the order in which programs write
+     * them. Such a message can consist of printable characters, and a text can be one by chance.
+     */
+    public static boolean hasStringField(ByteString bytes) {
+        try {
+            List<Wire.Field> fields = plausibleFields(new Wire(), bytes).orElse(List.of());
+            List<Integer> numbers = fields.stream().map(Wire.Field::number).toList();
+            return fields.stream().anyMatch(Wire.Field::isDelimited)
+                    && numbers.equals(numbers.stream().sorted().toList());
+        } catch (UndecodableException _) {
+            return false;
+        }
+    }
+
     /** The message as YAML; empty if it is malformed or too large. */
     public static Optional<String> yaml(ByteString value) {
         try {

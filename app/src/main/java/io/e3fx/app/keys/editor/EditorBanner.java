@@ -202,6 +202,12 @@ final class EditorBanner {
                         texts.get("banner.replaced.title"),
                         texts.get("banner.replaced.sentence", count),
                         saveAnyway);
+            case ValueWarning.BrokenMessage _ ->
+                banner.display(
+                        Banner.Tone.WARNING,
+                        texts.get("banner.protobuf.title"),
+                        texts.get("banner.protobuf.sentence"),
+                        saveAnyway);
             case ValueWarning.Broken(Format format, FormatCheck.Invalid error) ->
                 banner.display(
                         Banner.Tone.WARNING,

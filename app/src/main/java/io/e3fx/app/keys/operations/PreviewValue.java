@@ -226,12 +226,16 @@ public final class PreviewValue extends VBox implements AutoCloseable {
         List<String> warnings = new ArrayList<>();
         for (ValueEdit edit : edits.get()) {
             Bytes source = edit.planned().source().value().orElse(Bytes.EMPTY);
-            if (!cleared.get(edit.row())
-                    && warned.add(edit)
-                    && ValueWarning.of(source, edit.value()).orElse(null) instanceof ValueWarning.Broken broken) {
-                String format = context.texts().get("format." + broken.format());
-                warnings.add(
-                        ui.text("broken", TreePath.of(edit.planned().target().bytes(), separator), format));
+            if (cleared.get(edit.row()) || !warned.add(edit)) {
+                continue;
+            }
+            TreePath key = TreePath.of(edit.planned().target().bytes(), separator);
+            switch (ValueWarning.of(source, edit.value()).orElse(null)) {
+                case ValueWarning.Broken broken ->
+                    warnings.add(ui.text("broken", key, context.texts().get("format." + broken.format())));
+                case ValueWarning.BrokenMessage _ -> warnings.add(ui.text("protobuf", key));
+                case ValueWarning.LostBytes _ -> {}
+                case null -> {}
             }
         }
         if (!warnings.isEmpty()) {

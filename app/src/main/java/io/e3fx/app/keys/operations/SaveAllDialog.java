@@ -111,6 +111,7 @@ public final class SaveAllDialog extends RequestDialog {
     private String describe(TreePath key, ValueWarning found) {
         return switch (found) {
             case ValueWarning.LostBytes _ -> ui.text("lostBytes", key);
+            case ValueWarning.BrokenMessage _ -> ui.text("protobuf", key);
             case ValueWarning.Broken broken -> ui.text("broken", key, page.text("format." + broken.format()));
         };
     }

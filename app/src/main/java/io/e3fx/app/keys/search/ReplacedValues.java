@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.search;
 
 import io.e3fx.app.format.EncodedText;
+import io.e3fx.app.format.Excerpts;
 import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.keys.operations.Preview;
 import io.e3fx.app.ui.Controls;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Plans a replacement in the current values of some keys. Used once, in the background. */
 final class ReplacedValues {
@@ -103,19 +105,31 @@ final class ReplacedValues {
         if (replaced.skippedCount() > 0) {
             doubts.add(ui.text("partial", replaced.skippedCount()));
         }
-        if (replacement.startsYamlComment(before, charset)) {
-            doubts.add(ui.text("comment"));
+        if (ValueWarning.LostBytes.of(EncodedText.toUtf8(replaced.value(), charset))
+                .isPresent()) {
+            doubts.add(ui.text("lostBytes"));
         }
-        ValueWarning.of(EncodedText.toUtf8(before, charset), EncodedText.toUtf8(replaced.value(), charset))
-                .map(this::describe)
-                .ifPresent(doubts::add);
+        if (ValueWarning.BrokenMessage.of(before, replaced.value()).isPresent()) {
+            doubts.add(ui.text("protobuf"));
+        }
+        replacement.doubts(before, charset, replaced).forEach(doubt -> doubts.add(describe(doubt)));
         return doubts;
     }
 
-    private String describe(ValueWarning warning) {
-        return switch (warning) {
-            case ValueWarning.LostBytes _ -> ui.text("lostBytes");
-            case ValueWarning.Broken broken -> ui.text("broken", ui.texts().get("format." + broken.format()));
+    private String describe(Replacement.Doubt doubt) {
+        return switch (doubt) {
+            case Replacement.Doubt.Characters(List<String> characters) ->
+                ui.text("characters", characters.stream().map(this::name).collect(Collectors.joining(" ")));
+            case Replacement.Doubt.Broken(var format) ->
+                ui.text("broken", ui.texts().get("format." + format));
+            case Replacement.Doubt.Misread(var format) ->
+                ui.text("misread", ui.texts().get("format." + format));
+            case Replacement.Doubt.Unchecked _ -> ui.text("unchecked");
         };
+    }
+
+    private String name(String character) {
+        int codePoint = character.codePointAt(0);
+        return Excerpts.isInvisible(codePoint) ? "U+%04X".formatted(codePoint) : ui.text("character", character);
     }
 }

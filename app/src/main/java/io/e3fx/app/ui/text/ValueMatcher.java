@@ -94,6 +94,11 @@ public final class ValueMatcher {
         return replacement(template).map(text -> needsEscapes ? DecodedJson.withRequiredEscapes(text) : text);
     }
 
+    /** Like {@link #replacement}, but never escapes the text. */
+    public String unescapedReplacement(String template) {
+        return current.expand(template);
+    }
+
     /** Whether the match neither starts nor ends inside a word or a number. */
     public boolean isWholeWord() {
         // The letter of an escaped line break is not part of a word.

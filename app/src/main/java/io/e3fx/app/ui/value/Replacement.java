@@ -4,11 +4,11 @@ import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.JsonEscapes;
 import io.e3fx.app.ui.text.TimedPattern;
+import io.e3fx.app.ui.text.ValueMatcher;
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.syntax.Format;
-import io.e3fx.keyspace.syntax.Formats;
-import io.e3fx.keyspace.syntax.Token;
 import java.nio.charset.Charset;
+import java.util.List;
 import java.util.Optional;
 
 /** Replaces all matches in a value that is not open, by the rules of the editor's Replace. Immutable. */
@@ -23,6 +23,20 @@ public record Replacement(
 
         /** The replacement is invalid for every value. The message comes from its parser. */
         record Invalid(String message) implements Result {}
+    }
+
+    /** Why a program may misread a new value. */
+    public sealed interface Doubt {
+        /** Nothing proves that these characters of the new text stand for themselves. */
+        record Characters(List<String> characters) implements Doubt {}
+
+        record Broken(Format format) implements Doubt {}
+
+        /** The new value is valid, but has another structure, or a string that is not the literal replacement. */
+        record Misread(Format format) implements Doubt {}
+
+        /** The value is too large or too deeply nested to be parsed, or matching timed out. */
+        record Unchecked() implements Doubt {}
     }
 
     /** Why a value stays as it is. */
@@ -62,26 +76,24 @@ public record Replacement(
                 : 0;
     }
 
-    /** Whether the value is YAML, and a {@code #} of the new text would start a comment in it. */
-    public boolean startsYamlComment(Bytes value, Charset charset) {
-        // A single line needs its line break to count as YAML.
-        if (!by.contains("#") || Format.guess(EncodedText.toUtf8(value, charset).text() + "\n#") != Format.YAML) {
-            return false;
-        }
-        Replacement harmless = new Replacement(query, caseRule, kind, by.replace('#', 'x'), isWholeWord);
-        return commentChars(value, charset) > harmless.commentChars(value, charset);
+    /** Returns why a program may not read the new text literally; empty if that is certain. May take seconds. */
+    public List<Doubt> doubts(Bytes before, Charset charset, Result.Replaced replaced) {
+        String old = EncodedText.toUtf8(before, charset).text();
+        String now = EncodedText.toUtf8(replaced.value(), charset).text();
+        return new ReplacementProof(this).doubts(withoutByteOrderMark(old), withoutByteOrderMark(now));
     }
 
-    private int commentChars(Bytes value, Charset charset) {
-        Bytes after = in(value, charset) instanceof Result.Replaced done ? done.value() : value;
-        return Formats.tokens(Format.YAML, EncodedText.toUtf8(after, charset).text()).stream()
-                .filter(token -> token.kind() == Token.Kind.COMMENT)
-                .mapToInt(token -> token.to() - token.from())
-                .sum();
+    private static String withoutByteOrderMark(String text) {
+        return text.startsWith("\uFEFF") ? text.substring(1) : text;
+    }
+
+    /** Whether the current match is one to replace. */
+    boolean replaces(ValueMatcher matcher) {
+        return matcher.end() > matcher.start() && (!isWholeWord || matcher.isWholeWord());
     }
 
     private Result in(EncodedText stored, Expansion shown) {
-        return switch (new TextSearch(query, caseRule, kind).replaceLiterally(shown.text(), by, isWholeWord)) {
+        return switch (new TextSearch(query, caseRule, kind).replaceLiterally(shown.text(), by, this::replaces)) {
             case TextSearch.Result.Replaced done
             when done.count() > 0 -> encode(shown.store(done.text()), stored, done);
             case TextSearch.Result.Replaced done ->

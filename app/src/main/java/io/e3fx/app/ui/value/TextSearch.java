@@ -86,11 +86,8 @@ record TextSearch(String query, Case caseRule, Kind kind) {
     }
 
     /** Like {@link #replaceAll(String, String)}, but the new text means itself inside a JSON string. */
-    Result replaceLiterally(String text, String by, boolean isWholeWord) {
-        return replaceAll(
-                text,
-                matcher -> !isWholeWord || matcher.isWholeWord(),
-                matcher -> matcher.literalReplacement(replacement(by)));
+    Result replaceLiterally(String text, String by, Predicate<ValueMatcher> counts) {
+        return replaceAll(text, counts, matcher -> matcher.literalReplacement(replacement(by)));
     }
 
     private Result replaceAll(

@@ -9,6 +9,7 @@ import io.e3fx.app.ui.value.Replacement.Reason;
 import io.e3fx.app.ui.value.Replacement.Result;
 import io.e3fx.client.Bytes;
 import java.nio.charset.Charset;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,19 +73,78 @@ class ReplacementTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            value = {
-                "pw: old|#x|true",
-                "pw: old # note|a #x|true",
-                "pw: old|a#x|false",
-                "pw: 'old'|#x|false",
-                "pw: 1 # old|#x|false",
-                "old|#x|false"
-            })
-    void findsTextThatYamlWouldReadAsAComment(String value, String by, boolean isComment) {
-        assertThat(words("old", by).startsYamlComment(Bytes.of(value), UTF_8)).isEqualTo(isComment);
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+                    old                         | old         | #x &"      | ``
+                    old¶                        | old         | a b        | ``
+                    pw=old                      | old         | 新-v1.2_b  | ``
+                    pw=old                      | old         | a\\b       | \\
+                    [db]¶pw = "old"             | old         | a"b        | "
+                    pg://app:old@db             | old         | a@b/c      | @/
+                    tcp://a:1/x                 | a:1         | b:2        | ``
+                    300                         | 30          | a          | ``
+                    pw: old                     | old         | a#x        | ``
+                    pw: old                     | old         | #x         | # Misread
+                    pw: old # note              | old         | a #x       | ` # Misread`
+                    pw: 'old'                   | old         | #x         | ``
+                    pw: old                     | old         | &Kq7x9     | & Misread
+                    pw: old                     | old         | !x         | ! Misread
+                    pw: old                     | old         | *x         | * Broken
+                    pw: old                     | old         | "old"      | " Misread
+                    pw: "old"                   | old         | a\\tb      | \\ Misread
+                    pw: p&ss                    | p&ss        | &pss       | Misread
+                    pw: old                     | old         | null       | Misread
+                    pw: old                     | old         | 012345     | Misread
+                    {pw: old}                   | old         | ``         | Misread
+                    timeout: 30                 | 30          | 30s        | ``
+                    a: 1¶pw: old                | pw: old     | pw: new    | ``
+                    a: 1¶pw: old                | pw: old     | pw: old #x | #
+                    old: 1¶new: 2               | old         | new        | Broken
+                    a: old¶a: 2                 | old         | new        | ``
+                    {"pw":"old"}                | old         | a"b\\&     | ``
+                    \uFEFF{"pw":"old"}          | old         | a&b        | ``
+                    "old"                       | old         | a"b        | ``
+                    {"note":"ask old first"}    | old         | R&D        | ``
+                    {"url":"pg://app:old@db"}   | old         | a@b        | @
+                    {"in":"{\\"pw\\":\\"old\\"}"} | old       | a@b        | ``
+                    {"port":80}                 | 80          | http       | Broken
+                    {"plan":"team"}             | "plan": "team" | "plan": "pro" | ``
+                    <pw>old</pw>                | old         | a@b        | ``
+                    <pw>old</pw>                | old         | a&b        | & Broken
+                    <pw>old</pw>                | old         | a&amp;b    | &; Misread
+                    <pw><![CDATA[old]]></pw>    | old         | a&b        | ``
+                    <db pw="old"/>              | old         | a" b="c    | `" = Misread`
+                    """)
+    void selectsOnlyWhatIsCertain(String value, String old, String by, String doubts) {
+        assertThat(doubts(words(old, by), value.replace('¶', '\n'))).isEqualTo(doubts);
+    }
+
+    @Test
+    void groupsBringTheirOwnCharacters() {
+        String url = "pg://app:old@db";
+        assertThat(doubts(expression("(.*:)old(@.*)", "$1new$2"), url)).isEmpty();
+        assertThat(doubts(expression("(.*:)old(@.*)", "$1a#b$2"), url)).isEqualTo("#");
+    }
+
+    @Test
+    void noSizeEndsTheCheckSilently() {
+        String xml = "<a><pw>old</pw>" + "<route to=\"backend\"/>".repeat(10_000) + "</a>";
+        assertThat(doubts(words("old", "a&b"), xml)).isEqualTo("& Broken");
+        assertThat(doubts(words("old", "a@b"), xml)).isEmpty();
+        assertThat(doubts(words("1", "x"), "[".repeat(300) + "1" + "]".repeat(300)))
+                .isEqualTo("Unchecked");
+    }
+
+    private static String doubts(Replacement replacement, String value) {
+        Bytes before = Bytes.of(value);
+        return replacement.doubts(before, UTF_8, (Result.Replaced) replacement.in(before, UTF_8)).stream()
+                .map(doubt -> doubt instanceof Replacement.Doubt.Characters(var characters)
+                        ? String.join("", characters)
+                        : doubt.getClass().getSimpleName())
+                .collect(Collectors.joining(" "));
+    }
+
+    private static Replacement expression(String query, String by) {
+        return new Replacement(query, Case.EXACT, Kind.EXPRESSION, by, false);
     }
 
     private static Replacement words(String query, String by) {

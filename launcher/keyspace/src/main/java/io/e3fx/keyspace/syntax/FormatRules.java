@@ -1,5 +1,7 @@
 package io.e3fx.keyspace.syntax;
 
+import java.util.List;
+
 /** Validates and reformats values of one format. Implementations are stateless. */
 interface FormatRules {
 
@@ -9,6 +11,9 @@ interface FormatRules {
     default FormatCheck checkSyntax(String value) {
         return check(value);
     }
+
+    /** Returns the parts of the value, which must be valid. */
+    List<Part> parts(String value);
 
     /** Pretty-prints the value, which must be valid. */
     Reformatted pretty(String value);

@@ -54,6 +54,11 @@ public final class Formats {
                 .orElseGet(() -> new FormatCheck.Unchecked(FormatCheck.Reason.NO_RULES));
     }
 
+    /** Returns what the parser reports of a value for which {@link #checkSyntax} returns {@code Valid}. */
+    public static List<Part> parts(Format format, String value) {
+        return rules(format).orElseThrow().parts(value);
+    }
+
     /** Describes a JSON parser's error as {@link #check} does. */
     public static FormatCheck.Invalid invalid(JacksonException failure) {
         return Json.invalid(failure);

@@ -1,5 +1,7 @@
 package io.e3fx.keyspace.syntax;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
@@ -65,6 +67,24 @@ final class Json implements FormatRules {
                 .replaceAll(" \\(not recognized as one since .*|: enable `.*", "")
                 .replaceAll(" {2,}", " ")
                 .strip();
+    }
+
+    @Override
+    public List<Part> parts(String value) {
+        List<Part> parts = new ArrayList<>();
+        try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), value)) {
+            for (JsonToken token = in.nextToken(); token != null; token = in.nextToken()) {
+                parts.add(
+                        switch (token) {
+                            case START_OBJECT -> new Part(Part.Kind.MAPPING);
+                            case START_ARRAY -> new Part(Part.Kind.SEQUENCE);
+                            case END_OBJECT, END_ARRAY -> new Part(Part.Kind.END);
+                            case PROPERTY_NAME, VALUE_STRING -> new Part(Part.Kind.STRING, in.getString());
+                            default -> new Part(Part.Kind.OTHER_SCALAR, in.getString());
+                        });
+            }
+        }
+        return parts;
     }
 
     @Override

@@ -56,6 +56,43 @@ final class Xml implements FormatRules {
     }
 
     @Override
+    public List<Part> parts(String value) {
+        List<Part> parts = new ArrayList<>();
+        StringBuilder text = new StringBuilder();
+        try {
+            XMLStreamReader in = reader(value);
+            while (in.next() != XMLStreamReader.END_DOCUMENT) {
+                if (in.isCharacters() || in.getEventType() == XMLStreamReader.CDATA) {
+                    text.append(in.getText());
+                    continue;
+                }
+                parts.add(new Part(Part.Kind.STRING, text.toString()));
+                text.setLength(0);
+                addMarkup(in, parts);
+            }
+        } catch (XMLStreamException failure) {
+            throw new IllegalArgumentException("not valid XML", failure);
+        }
+        return parts;
+    }
+
+    private static void addMarkup(XMLStreamReader in, List<Part> parts) {
+        switch (in.getEventType()) {
+            case XMLStreamReader.START_ELEMENT -> {
+                parts.add(new Part(Part.Kind.ELEMENT, in.getLocalName()));
+                for (int index = 0; index < in.getAttributeCount(); index++) {
+                    parts.add(new Part(Part.Kind.ATTRIBUTE, in.getAttributeLocalName(index)));
+                    parts.add(new Part(Part.Kind.STRING, in.getAttributeValue(index)));
+                }
+            }
+            case XMLStreamReader.END_ELEMENT -> parts.add(new Part(Part.Kind.END));
+            case XMLStreamReader.ENTITY_REFERENCE -> parts.add(new Part(Part.Kind.ENTITY, in.getLocalName()));
+            case XMLStreamReader.COMMENT -> parts.add(new Part(Part.Kind.REMARK, in.getText()));
+            default -> parts.add(new Part(Part.Kind.REMARK));
+        }
+    }
+
+    @Override
     public Reformatted pretty(String value) {
         return new Reformatted.Done(reformat(value, true));
     }

@@ -6,8 +6,10 @@ import java.io.LineNumberReader;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -172,6 +174,35 @@ final class Yaml implements FormatRules {
             case MappingEnd, SequenceEnd -> -1;
             default -> 0;
         };
+    }
+
+    @Override
+    public List<Part> parts(String value) {
+        List<Part> parts = new ArrayList<>();
+        events(value, false).forEach(event -> addParts(event, parts));
+        return parts;
+    }
+
+    private static void addParts(Event event, List<Part> parts) {
+        if (event instanceof NodeEvent node) {
+            Part.Kind kind = event instanceof AliasEvent ? Part.Kind.ALIAS : Part.Kind.ANCHOR;
+            node.getAnchor().ifPresent(anchor -> parts.add(new Part(kind, anchor.getValue())));
+        }
+        if (event instanceof CollectionStartEvent start) {
+            start.getTag().ifPresent(tag -> parts.add(new Part(Part.Kind.TAG, tag)));
+        }
+        if (event instanceof ScalarEvent scalar) {
+            scalar.getTag().ifPresent(tag -> parts.add(new Part(Part.Kind.TAG, tag)));
+            boolean isString = !scalar.isPlain() || isText(scalar.getValue());
+            parts.add(new Part(isString ? Part.Kind.STRING : Part.Kind.OTHER_SCALAR, scalar.getValue()));
+        }
+        switch (event.getEventId()) {
+            case DocumentStart -> parts.add(new Part(Part.Kind.DOCUMENT));
+            case MappingStart -> parts.add(new Part(Part.Kind.MAPPING));
+            case SequenceStart -> parts.add(new Part(Part.Kind.SEQUENCE));
+            case MappingEnd, SequenceEnd -> parts.add(new Part(Part.Kind.END));
+            default -> {}
+        }
     }
 
     @Override

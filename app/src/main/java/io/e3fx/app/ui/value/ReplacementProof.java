@@ -1,0 +1,190 @@
+package io.e3fx.app.ui.value;
+
+import io.e3fx.app.ui.text.TimedPattern;
+import io.e3fx.app.ui.text.ValueMatcher;
+import io.e3fx.app.ui.value.Replacement.Doubt;
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.FormatCheck;
+import io.e3fx.keyspace.syntax.Formats;
+import io.e3fx.keyspace.syntax.Part;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Decides whether a program reads a replacement as the literal new text. Immutable.
+ *
+ * <p>A value that is only the match needs no proof. JSON, XML and YAML are parsed before and after: the structure must
+ * be the same, and each string must be the old one with the literal replacement. In any other text, the new text may
+ * have only letters, digits, {@code .-_} and the characters of the old text.
+ */
+final class ReplacementProof {
+
+    /** YAML is last, because it accepts JSON too. */
+    private static final List<Format> FORMATS = List.of(Format.JSON, Format.XML, Format.YAML);
+
+    private static final Pattern GROUP_REFERENCE = Pattern.compile("(?<!\\\\)\\$");
+
+    /**
+     * A text whose matches were replaced without any escaping.
+     *
+     * @param rest the old text without its matches
+     * @param special the characters of the new text that need proof
+     */
+    private record Literal(String text, int count, String rest, List<String> special) {}
+
+    private static final class TimeoutException extends RuntimeException {}
+
+    private final Replacement replacement;
+    private final TimedPattern pattern;
+    private final boolean isExpression;
+
+    ReplacementProof(Replacement replacement) {
+        this.replacement = replacement;
+        pattern = TimedPattern.of(replacement.query(), replacement.caseRule(), replacement.kind());
+        isExpression = replacement.kind() == TimedPattern.Kind.EXPRESSION;
+    }
+
+    /** Returns why a program may misread {@code after}, which is the result of the replacement. May take seconds. */
+    List<Doubt> doubts(String before, String after) {
+        try {
+            return doubts(before, after, literal(before));
+        } catch (TimeoutException _) {
+            return List.of(new Doubt.Unchecked());
+        }
+    }
+
+    private List<Doubt> doubts(String before, String after, Literal literal) {
+        if (isOnlyMatch(literal)) {
+            return List.of();
+        }
+        for (Format format : FORMATS) {
+            FormatCheck syntax = Formats.checkSyntax(format, before);
+            if (syntax instanceof FormatCheck.Invalid) {
+                continue;
+            }
+            if (syntax instanceof FormatCheck.Unchecked) {
+                return List.of(new Doubt.Unchecked());
+            }
+            List<Part> parts = Formats.parts(format, before);
+            if (hasSyntax(format, parts)) {
+                return doubtsIn(format, before, parts, after, literal);
+            }
+        }
+        return unproven(literal);
+    }
+
+    /** A group carries old text into the new one, so that the match is more than what is replaced. */
+    private boolean isOnlyMatch(Literal literal) {
+        boolean keepsGroups =
+                isExpression && GROUP_REFERENCE.matcher(replacement.by()).find();
+        return literal.count() == 1 && literal.rest().isBlank() && !keepsGroups;
+    }
+
+    /** Nearly every text is a YAML scalar, and a number is no more JSON than any other word is. */
+    private static boolean hasSyntax(Format format, List<Part> parts) {
+        return parts.stream().anyMatch(part -> switch (part.kind()) {
+            case MAPPING, SEQUENCE, ELEMENT -> true;
+            case STRING -> format == Format.JSON;
+            case DOCUMENT, END, ATTRIBUTE, OTHER_SCALAR, ANCHOR, ALIAS, TAG, ENTITY, REMARK -> false;
+        });
+    }
+
+    private List<Doubt> doubtsIn(Format format, String before, List<Part> parts, String after, Literal literal) {
+        FormatCheck check = Formats.check(format, after);
+        if (check instanceof FormatCheck.Invalid && Formats.check(format, before) instanceof FormatCheck.Invalid) {
+            // The value has repeated a key before.
+            check = Formats.checkSyntax(format, after);
+        }
+        if (check instanceof FormatCheck.Unchecked) {
+            return List.of(new Doubt.Unchecked());
+        }
+        if (check instanceof FormatCheck.Invalid) {
+            return disproven(literal, new Doubt.Broken(format));
+        }
+        List<Part> newParts = Formats.parts(format, after);
+        if (newParts.size() != parts.size()) {
+            return disproven(literal, new Doubt.Misread(format));
+        }
+        int provenCount = 0;
+        for (int index = 0; index < parts.size(); index++) {
+            Part old = parts.get(index);
+            Part now = newParts.get(index);
+            Literal expected = literal(old.text());
+            boolean isLiteral = expected.count() == 0 || expected.text().equals(now.text());
+            if (!keepsKind(old, now) || !isLiteral) {
+                return disproven(literal, new Doubt.Misread(format));
+            }
+            if (isProvenInside(old.text(), expected)) {
+                provenCount += expected.count();
+            }
+        }
+        // The parser says nothing of a match in a comment, or of one that includes markup.
+        return provenCount == literal.count() ? List.of() : unproven(literal);
+    }
+
+    /** {@code 30} may become {@code 30s}, but a password must not become null or a number. */
+    private static boolean keepsKind(Part old, Part now) {
+        return old.kind() == now.kind() || (old.kind() == Part.Kind.OTHER_SCALAR && now.kind() == Part.Kind.STRING);
+    }
+
+    /** A string with punctuation, such as a URL, has a reader of its own, so the rule applies to it as to a value. */
+    private boolean isProvenInside(String old, Literal expected) {
+        if (expected.special().isEmpty()) {
+            return true;
+        }
+        boolean isAmongWords = expected.rest().codePoints().allMatch(c -> c == ' ' || isSafe(c));
+        if (isAmongWords && !isExpression) {
+            return true;
+        }
+        return doubts(old, expected.text(), expected).isEmpty();
+    }
+
+    private static List<Doubt> unproven(Literal literal) {
+        return literal.special().isEmpty() ? List.of() : List.of(new Doubt.Characters(literal.special()));
+    }
+
+    private static List<Doubt> disproven(Literal literal, Doubt finding) {
+        List<Doubt> doubts = new ArrayList<>(unproven(literal));
+        doubts.add(finding);
+        return doubts;
+    }
+
+    private Literal literal(String text) {
+        Optional<Literal> literal = pattern.withValueMatcher(text, matcher -> literal(text, matcher));
+        return literal.orElseThrow(TimeoutException::new);
+    }
+
+    private Literal literal(String text, ValueMatcher matcher) {
+        String template = isExpression ? replacement.by() : Matcher.quoteReplacement(replacement.by());
+        StringBuilder replaced = new StringBuilder();
+        StringBuilder rest = new StringBuilder();
+        Set<String> special = new LinkedHashSet<>();
+        int count = 0;
+        int copiedTo = 0;
+        while (matcher.find()) {
+            if (!replacement.replaces(matcher)) {
+                continue;
+            }
+            String old = isExpression ? text.substring(matcher.start(), matcher.end()) : replacement.query();
+            String added = matcher.unescapedReplacement(template);
+            added.codePoints()
+                    .filter(c -> !isSafe(c) && old.indexOf(c) < 0)
+                    .forEach(c -> special.add(Character.toString(c)));
+            replaced.append(text, copiedTo, matcher.start()).append(added);
+            rest.append(text, copiedTo, matcher.start());
+            copiedTo = matcher.end();
+            count++;
+        }
+        String tail = text.substring(copiedTo);
+        return new Literal(replaced + tail, count, rest + tail, List.copyOf(special));
+    }
+
+    private static boolean isSafe(int c) {
+        return Character.isAlphabetic(c) || Character.isDigit(c) || ".-_".indexOf(c) >= 0;
+    }
+}

@@ -1,0 +1,80 @@
+package io.e3fx.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.ui.FxExtension;
+import java.time.Duration;
+import java.util.Map;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+
+/** Replace and Save write nothing unseen that a program would misread. */
+class CertainReplaceTest extends EditorWindow {
+
+    @Test
+    void passwordWithPunctuationIsWrittenOnlyWhereItReadsBack() {
+        Map<String, String> doubtful = Map.of(
+                "/yaml", "db:\n  password: hunter2\n",
+                "/properties", "db.user=app\ndb.password=hunter2\n",
+                "/url", "pg://app:hunter2@db/shop",
+                "/url-in-json", "{\"url\":\"pg://app:hunter2@db/shop\"}");
+        doubtful.forEach(this::put);
+        put("/json", "{\"password\":\"hunter2\"}");
+        put("/quoted-yaml", "db:\n  password: 'hunter2'\n");
+        put("/password", "hunter2");
+        connect();
+
+        replaceInResults("hunter2", "&a@b\\t");
+        driver.expect("the doubts", () -> driver.shows("4 to check first"));
+        assertThat(driver.showsPartly("“&” “@” “\\” may be misread")).isTrue();
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("Replace in 3 values");
+
+        assertThat(get("/json")).isEqualTo("{\"password\":\"&a@b\\\\t\"}");
+        assertThat(get("/quoted-yaml")).isEqualTo("db:\n  password: '&a@b\\t'\n");
+        assertThat(get("/password")).isEqualTo("&a@b\\t");
+        doubtful.forEach((key, value) -> assertThat(get(key)).isEqualTo(value));
+    }
+
+    @Test
+    void replaceSelectsNoProtobufMessage() {
+        put("/binary", "B\u0007a-sync!");
+        put("/printable", "B\tsemi-sync");
+        put("/text", "semi-sync");
+        connect();
+
+        replaceInResults("sync", "synchronous");
+        driver.expect("the doubt", () -> driver.showsPartly("may be protobuf"));
+        driver.click("Replace in 1 value");
+
+        assertThat(get("/binary")).isEqualTo("B\u0007a-sync!");
+        assertThat(get("/printable")).isEqualTo("B\tsemi-sync");
+        assertThat(get("/text")).isEqualTo("semi-synchronous");
+    }
+
+    @Test
+    void saveAsksBeforeItBreaksProtobufThatLooksLikeText() {
+        put("/keyspace", "B\tsemi-sync");
+        connect();
+        focusKey("/keyspace");
+        driver.press(KeyCode.SHORTCUT, KeyCode.END);
+        driver.type("hronous");
+
+        run(AppCommand.SAVE);
+        driver.expect("the warning", () -> driver.showsPartly("may be a protobuf message"));
+        assertThat(get("/keyspace")).isEqualTo("B\tsemi-sync");
+        driver.click("Save anyway");
+        assertThat(get("/keyspace")).isEqualTo("B\tsemi-synchronous");
+    }
+
+    private void replaceInResults(String old, String by) {
+        driver.choose(SearchTool.OPEN);
+        driver.type(old);
+        driver.advance(Duration.ofSeconds(1));
+        driver.click("#search-values");
+        driver.click("#search-replace");
+        driver.type(by + "\n");
+    }
+}

@@ -22,7 +22,7 @@ class V2DeleteWindowTest extends KitWindow {
 
         assertThat(exists("/queue/late")).isTrue();
         assertThat(exists("/queue/a")).isFalse();
-        driver.expect("what stayed", () -> driver.showsPartly("/queue/late"));
+        driver.expect("what stayed", () -> driver.showsToast("/queue/late"));
         driver.click("#toast-action");
         driver.expect("the undone delete", () -> exists("/queue/a") && exists("/queue/b"));
     }
@@ -36,7 +36,7 @@ class V2DeleteWindowTest extends KitWindow {
         assertThat(driver.isUsable("#delete-unlisted")).isFalse();
         driver.click("Delete 2 keys");
         assertThat(exists("/queue/_owner")).isTrue();
-        driver.expect("what stayed", () -> driver.showsPartly("hidden keys"));
+        driver.expect("what stayed", () -> driver.showsToast("hidden keys"));
 
         driver.reveal("/queue");
         driver.choose(AppCommand.DELETE);
@@ -44,7 +44,7 @@ class V2DeleteWindowTest extends KitWindow {
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
 
-        driver.expect("the result", () -> driver.showsPartly("Deleted 1 directory"));
+        driver.expect("the result", () -> driver.showsToast("Deleted 1 directory"));
         assertThat(exists("/queue")).isFalse();
     }
 

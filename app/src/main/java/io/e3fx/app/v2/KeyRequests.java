@@ -51,6 +51,7 @@ public final class KeyRequests {
             case Write.SetTtl w -> refresh(w);
             case Write.Delete w -> conditional(delete(w.key()), w.guard());
             case DirectoryWrite.Delete w -> delete(w.key()).query("dir", TRUE);
+            case DirectoryWrite.DeleteWithHidden w -> delete(w.key()).query("recursive", TRUE);
             case Write.Extension w -> guarded(directory(w.key(), w.ttl()), w.guard());
             case Write.DeletePrefix w -> delete(w.key()).query("recursive", TRUE);
         };

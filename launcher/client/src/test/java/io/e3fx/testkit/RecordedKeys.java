@@ -101,11 +101,6 @@ public abstract class RecordedKeys extends ForwardingReads {
     public void apply(Mutation mutation, int maxInFlight, BooleanSupplier isStopped, Mutation.Listener listener) {
         delegate().apply(mutation, maxInFlight, isStopped, new Mutation.Listener() {
             @Override
-            public void beforeWrite(Write write) {
-                listener.beforeWrite(write);
-            }
-
-            @Override
             public boolean beforeRound(List<Mutation.Attempt> attempts, long sinceRevision) {
                 return listener.beforeRound(attempts, sinceRevision);
             }

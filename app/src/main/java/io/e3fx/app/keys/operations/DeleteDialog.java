@@ -86,6 +86,9 @@ final class DeleteDialog extends RequestDialog {
     private final VBox unguardedOffer;
     private final CheckBox oneTransaction = new CheckBox();
     private final VBox oneTransactionOffer;
+    /** The consent to delete v2 keys that the dialog cannot list. */
+    private final CheckBox unlisted = new CheckBox();
+
     private final Latest counting;
     private final Latest comparing;
     private OptionalLong revision = OptionalLong.empty();
@@ -97,8 +100,7 @@ final class DeleteDialog extends RequestDialog {
     private Optional<DeletePreview> owned = Optional.empty();
 
     /**
-     * Asks whether to delete the given nodes. Keys are deleted only if still unchanged, and directories are deleted
-     * recursively.
+     * Asks whether to delete the given nodes. Keys are deleted only if still unchanged, also those in a directory.
      */
     DeleteDialog(
             Window owner,
@@ -109,12 +111,7 @@ final class DeleteDialog extends RequestDialog {
             Actions actions) {
         super(owner, Icon.DELETE, context.texts(), name(nodes), nodes.size());
         this.shown = shown;
-        // The preview of a v2 directory has no check boxes, so modified keys are omitted instead of deselected.
-        boolean isUnlisted = access.revisions().isEmpty() && nodes.stream().anyMatch(DirectoryNode.class::isInstance);
-        this.nodes = nodes.stream()
-                .filter(node -> !isUnlisted || !isModifiedKey(node))
-                .toList();
-
+        this.nodes = nodes;
         this.access = access;
         this.context = context;
         this.actions = actions;
@@ -159,7 +156,9 @@ final class DeleteDialog extends RequestDialog {
                                 texts.get("delete.stalls"), isSelected ? texts.get("delete.unguarded.slow") : "")));
         oneTransactionOffer = Nodes.column("field", oneTransaction, cost);
         Nodes.show(oneTransactionOffer, false);
-        append(message, unguardedMessage, oneTransactionOffer, unguardedOffer);
+        unlisted.setId("delete-unlisted");
+        Nodes.show(unlisted, false);
+        append(message, unguardedMessage, oneTransactionOffer, unguardedOffer, unlisted);
         if (isOneKey() && modifiedCount > 0) {
             offerAnyway(nodes.getFirst().stored());
         } else if (isOneKey()) {
@@ -266,9 +265,42 @@ final class DeleteDialog extends RequestDialog {
         counting.request(
                 () -> DeleteCounter.preview(access, deletes, this::showProgress),
                 preview -> show(preview, () -> describe(plan.deleteCount().orElseThrow())),
-                failure -> showMessage(
-                        Planner.isMissing(failure) ? context.failureMessages().apply(failure) : uncounted(failure),
-                        false));
+                this::showUncounted);
+    }
+
+    private void showUncounted(EtcdException failure) {
+        if (Planner.isMissing(failure)) {
+            showMessage(context.failureMessages().apply(failure), false);
+            return;
+        }
+        showMessage(uncounted(failure), false);
+        if (access.revisions().isEmpty()) {
+            offerEverything();
+        }
+    }
+
+    /** Without a list of its keys, a v2 directory can only be deleted recursively. */
+    private void offerEverything() {
+        plan = PlanRows.deleting(nodes.stream().filter(node -> !isModifiedKey(node)).toList(), revision);
+        message.setText(context.texts().join(message.getText(), context.texts().get("delete.everything.sentence")));
+        unlisted.setText(context.texts().get("delete.everything"));
+        Nodes.show(unlisted, true);
+        scope().add(unlisted.selectedProperty().subscribe(isSelected -> action().setDisable(!isSelected)));
+    }
+
+    private void offerHiddenKeys(DeletePreview preview, Supplier<String> description) {
+        Texts texts = context.texts();
+        unlisted.setText(texts.get("delete.hidden"));
+        Nodes.show(unlisted, true);
+        scope().add(unlisted.selectedProperty().subscribe((_, isSelected) -> {
+            plan = isSelected ? preview.planWithHiddenKeys() : preview.planWithout(new BitSet());
+            if (isSelected) {
+                message.setText(texts.get("delete.hidden.sentence"));
+                action().setText(texts.get("delete.hidden.action"));
+            } else {
+                message.setText(description.get());
+            }
+        }));
     }
 
     /** Called on any thread. */
@@ -317,6 +349,11 @@ final class DeleteDialog extends RequestDialog {
                 action().setDisable(true);
             }
         }));
+        if (preview.count() instanceof DeleteCount.AtLeast) {
+            offerEverything();
+        } else if (preview.hasOnlyDirectories()) {
+            offerHiddenKeys(preview, description);
+        }
     }
 
     private String describeKeys() {
@@ -344,7 +381,7 @@ final class DeleteDialog extends RequestDialog {
     private void showMessage(String text, boolean isCounted) {
         isCounting = false;
         message.setText(text);
-        action().setDisable(!isCounted && revision.isPresent());
+        action().setDisable(!isCounted);
     }
 
     private String uncounted(EtcdException failure) {
@@ -357,15 +394,14 @@ final class DeleteDialog extends RequestDialog {
     private String describe(DeleteCount count) {
         Texts texts = context.texts();
         return switch (count) {
-            case DeleteCount.Exact(int keys, int directories, boolean isUndoable) -> {
+            case DeleteCount.Exact(int keys, int directories, boolean fitsHistory) -> {
                 action().setText(texts.get("delete.directory.counted", keys, directories));
                 yield texts.join(
                         texts.get("delete.directory.sentence", keys, directories),
                         atomicity(),
-                        isUndoable ? undoNote("delete.undoable") : texts.get("delete.final"));
+                        fitsHistory ? undoNote("delete.keys.undoable") : texts.get("delete.fillsHistory"));
             }
-            case DeleteCount.AtLeast(int seen) ->
-                texts.join(texts.get("delete.directory.many", seen), texts.get("delete.final"));
+            case DeleteCount.AtLeast(int seen) -> texts.get("delete.directory.many", seen);
             case DeleteCount.PartlyUnreadable(Write.DeletePrefix delete, KeyRange first) ->
                 texts.get("delete.unreadable", TreePath.deletedBy(delete), first);
         };

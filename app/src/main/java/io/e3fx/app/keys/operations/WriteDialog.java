@@ -64,7 +64,7 @@ final class WriteDialog extends RequestDialog {
     /**
      * Creates the dialog and prefills the form from the displayed key.
      *
-     * @param previewDelete opens the preview for a recursive v3 delete. That delete affects only keys that are
+     * @param previewDelete opens the preview for a recursive delete. That delete affects only keys that are
      *     unchanged since the preview read them.
      */
     WriteDialog(Page page, TreePath path, Optional<KeyNode> shown, Consumer<KeyNode> previewDelete) {
@@ -134,8 +134,7 @@ final class WriteDialog extends RequestDialog {
         }
         switch (form().read()) {
             case WriteForm.Parsed.Invalid(var fault) -> showError(page.text("write.fault." + fault));
-            case WriteForm.Parsed.Ready(Write.DeletePrefix tree)
-            when access.revisions().isPresent() -> preview(TreePath.deletedBy(tree));
+            case WriteForm.Parsed.Ready(Write.DeletePrefix tree) -> preview(TreePath.deletedBy(tree));
 
             case WriteForm.Parsed.Ready(Write write)
             when replacesTtl(write) -> page.safeguard().beforeDetaching(write, () -> send(write));
@@ -218,8 +217,8 @@ final class WriteDialog extends RequestDialog {
 
     private Impact impact(Write write) {
         if (write instanceof Write.DeletePrefix) {
-            // In v3, the preview of the delete asks.
-            return access.revisions().isPresent() ? Impact.NONE : Impact.BULK;
+            // The preview of the delete asks.
+            return Impact.NONE;
         }
         // A v2 directory expires with all its keys.
         boolean expiresDirectory = dir.isSelected() && write.ttl().toSeconds().isPresent();

@@ -41,6 +41,8 @@ import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.tree.DeleteCounter;
+import io.e3fx.keyspace.tree.DeletePreview;
 import io.e3fx.keyspace.tree.PlanRows;
 import io.e3fx.keyspace.tree.ShownRevisions;
 import io.e3fx.keyspace.tree.Transfer;
@@ -52,6 +54,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +65,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -124,6 +128,76 @@ abstract class OperationsIT {
             session.keys().write(TreePath.of("/b").deleteAll());
         }
         use(ApiVersion.V2);
+    }
+
+    @Test
+    void deleteKeepsAndNamesWhatThePreviewDidNotShow() throws Exception {
+        for (String key : List.of("/a/changed", "/a/cleared/k", "/a/full/k", "/a/hiding/k", "/a/hiding/_h")) {
+            set(key, "1");
+        }
+        other.mkdir("/a/replaced", Ttl.NONE);
+        DeletePreview preview = previewDelete("/a");
+        BitSet cleared = new BitSet();
+        cleared.set(preview.keys().indexOf(Key.of("/a/cleared/k")));
+        set("/a/changed", "2");
+        other.deleteDirectory("/a/replaced");
+        set("/a/replaced", "2");
+        TaskReport withCleared = run(preview.planWithout(cleared), OnExisting.SKIP, _ -> false);
+
+        assertThat(withCleared.failures())
+                .extracting(failure -> failure.key().toString())
+                .containsExactlyInAnyOrder("/a/changed", "/a/hiding", "/a/replaced");
+        assertThat(values("/a")).containsOnlyKeys("/a/changed", "/a/cleared/k", "/a/replaced");
+        assertThat(keys.findInTree(TreePath.of("/a/full"))).isEmpty();
+
+        Plan rest = previewDelete("/a").planWithout(new BitSet());
+        set("/a/late", "3");
+        assertThat(run(rest, OnExisting.SKIP, _ -> false).failures())
+                .containsExactly(
+                        new TaskFailure.HiddenKeysRemain(Key.of("/a/hiding")),
+                        new TaskFailure.Added(Key.of("/a/late")));
+        assertThat(values("/a", "/a/hiding/_h")).containsOnlyKeys("/a/late", "/a/hiding/_h");
+    }
+
+    @Test
+    void deleteOfHiddenKeysKeepsAKeyThatWasAddedAfterThePreview() throws Exception {
+        set("/a/d/_hidden", "1");
+        set("/a/e/_hidden", "1");
+        Plan plan = previewDelete("/a").planWithHiddenKeys();
+        set("/a/e/late", "2");
+
+        assertThat(run(plan, OnExisting.SKIP, _ -> false).failures())
+                .containsExactly(new TaskFailure.Added(Key.of("/a/e/late")));
+        assertThat(keys.findInTree(TreePath.of("/a/d"))).isEmpty();
+        assertThat(values("/a")).containsOnlyKeys("/a/e/late");
+    }
+
+    @Test
+    void directoryGoesAlthoughOneOfItsKeysIsAlreadyGone() throws Exception {
+        set("/a/taken", "1");
+        Plan plan = previewDelete("/a").planWithout(new BitSet());
+        other.delete("/a/taken");
+        run(plan, OnExisting.SKIP, _ -> false);
+        assertThat(keys.findInTree(TreePath.of("/a"))).isEmpty();
+    }
+
+    @Test
+    void undoGivesADeletedDirectoryItsTtl() throws Exception {
+        other.mkdir("/a/d", new Ttl.Seconds(300));
+        set("/a/d/k", "1");
+        Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
+        UndoViewModel changes = new UndoViewModel(
+                keys, LogFile::temporary, new TasksViewModel(background, Optional::empty), background, clock, _ -> {});
+        KeyAccess task = changes.keys().asOneEntry(new TaskLabel(TaskLabel.Activity.DELETE, "/a"));
+        Plan plan = previewDelete("/a").planWithout(new BitSet());
+        TaskReport report = new PlanRun(TreePlanner.destination(task), plan, LIMITS, clock).run(new Watcher(_ -> false));
+        assertThat(report.isAllDone()).isTrue();
+
+        changes.undoOrRedoNext(Journal.Direction.UNDO, new Undone());
+
+        assertThat(values("/a")).containsOnlyKeys("/a/d/k");
+        assertThat(other.get("/a/d").value().ttl().orElseThrow())
+                .isBetween(Duration.ofSeconds(240), Duration.ofSeconds(300));
     }
 
     @Test
@@ -289,7 +363,7 @@ abstract class OperationsIT {
                         TreePlanner.destination(access), plan(Kind.MOVE).with(OnExisting.OVERWRITE), LIMITS, clock),
                 access -> new PlanRun(
                         TreePlanner.destination(access),
-                        PlanRows.deleting(List.of(read("/a"), read("/b/k")), OptionalLong.empty()),
+                        previewDelete("/a", "/b/k").planWithout(new BitSet()),
                         LIMITS,
                         clock));
         Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
@@ -442,6 +516,12 @@ abstract class OperationsIT {
                 _ -> {},
                 _ -> {},
                 new PasswordGuard.Sightings());
+    }
+
+    private DeletePreview previewDelete(String... paths) {
+        List<KeyNode> nodes = Stream.of(paths).map(this::read).toList();
+        List<Write> deletes = PlanRows.deleting(nodes, OptionalLong.empty()).deletes();
+        return assertDoesNotThrow(() -> DeleteCounter.preview(keys, deletes, _ -> {}));
     }
 
     private Plan plan(Kind kind) {

@@ -76,12 +76,6 @@ public record Mutation(List<Group> groups, boolean allowsUnguardedDeletes) {
         void completed(List<Step> steps);
 
         /**
-         * Called before each v2 write, so that the listener can read the old value. v2 has no revisions from which to
-         * read it afterwards.
-         */
-        default void beforeWrite(Write write) {}
-
-        /**
          * Called before v3 transactions are sent, once the outcomes of all earlier ones have been reported.
          *
          * @param sinceRevision a revision that the cluster has already reached

@@ -21,7 +21,7 @@ public sealed interface DirectoryWrite extends Write.Extension {
         return switch (this) {
             case Create _ -> Guard.ABSENT;
             case Set _ -> Guard.NONE;
-            case Update _, Delete _ -> Guard.PRESENT;
+            case Update _, Delete _, DeleteWithHidden _ -> Guard.PRESENT;
         };
     }
 
@@ -32,7 +32,7 @@ public sealed interface DirectoryWrite extends Write.Extension {
 
     @Override
     default boolean isDelete() {
-        return this instanceof Delete;
+        return this instanceof Delete || this instanceof DeleteWithHidden;
     }
 
     record Create(Key key, Ttl ttl) implements DirectoryWrite {}
@@ -45,4 +45,10 @@ public sealed interface DirectoryWrite extends Write.Extension {
 
     /** Deletes an empty directory. A directory that contains only hidden keys is not empty. */
     record Delete(Key key) implements DirectoryWrite {}
+
+    /**
+     * Deletes a directory with its hidden keys, unless it lists anything. etcd cannot check that atomically, so a key
+     * that is added between the read and the delete is deleted too.
+     */
+    record DeleteWithHidden(Key key) implements DirectoryWrite {}
 }

@@ -1,18 +1,22 @@
 package io.e3fx.client.v2;
 
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.InFlight;
 import io.e3fx.client.transport.Scheduler;
-import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
@@ -38,9 +42,6 @@ final class SingleWrites {
     private final Mutation.Listener listener;
     private final Set<Integer> failedGroups = ConcurrentHashMap.newKeySet();
 
-    /** The directories that must not be removed, because something inside them could not be deleted. */
-    private final Set<TreePath> occupied = ConcurrentHashMap.newKeySet();
-
     SingleWrites(KeyValues keys, BooleanSupplier isStopped, Mutation.Listener listener) {
         this.keys = keys;
         this.isStopped = isStopped;
@@ -61,36 +62,58 @@ final class SingleWrites {
                 Write write = writes.get(position);
                 List<Step> phase = write instanceof DirectoryWrite.Create
                         ? created
-                        : write instanceof DirectoryWrite.Delete ? removed : byPosition.get(position);
+                        : removesDirectory(write) ? removed : byPosition.get(position);
                 phase.add(new Step(index, write));
             }
         }
         Comparator<Step> parentsFirst =
                 Comparator.comparing(step -> step.write().key());
         created.sort(parentsFirst);
-        removed.sort(parentsFirst.reversed());
         InFlight.each(scheduler, created, 1, isStopped, this::send);
         byPosition.stream()
                 .flatMap(phase -> phase.stream().gather(Gatherers.windowFixed(MAX_WINDOW_WRITES)))
                 .forEachOrdered(window -> InFlight.each(scheduler, window, maxInFlight, isStopped, this::send));
-        InFlight.each(scheduler, removed, 1, isStopped, this::send);
+        removed.stream()
+                .collect(Collectors.groupingBy(SingleWrites::depth, TreeMap::new, Collectors.toList()))
+                .descendingMap()
+                .values()
+                .stream()
+                .flatMap(level -> level.stream().gather(Gatherers.windowFixed(MAX_WINDOW_WRITES)))
+                .forEachOrdered(window -> InFlight.each(scheduler, window, maxInFlight, isStopped, this::send));
+    }
+
+    private static boolean removesDirectory(Write write) {
+        return write instanceof DirectoryWrite && write.isDelete();
+    }
+
+    private static int depth(Step step) {
+        return V2Names.path(step.write().key()).ancestors().size();
     }
 
     private void send(Step step) {
+        if (failedGroups.contains(step.groupIndex())) {
+            return;
+        }
         Write write = step.write();
-        boolean isSkipped = failedGroups.contains(step.groupIndex())
-                || (write instanceof DirectoryWrite.Delete && occupied.contains(V2Names.path(write.key())));
-        if (!isSkipped) {
-            listener.beforeWrite(write);
-            WriteOutcome result = keys.write(write);
-            listener.completed(List.of(new Mutation.Step(step.groupIndex(), write, result)));
-            if (result instanceof WriteOutcome.Applied || DirectoryWrite.alreadyExists(write, result)) {
-                return;
+        WriteOutcome result = removesDirectory(write) ? removeDirectory(write) : keys.write(write);
+        listener.completed(List.of(new Mutation.Step(step.groupIndex(), write, result)));
+        if (!(result instanceof WriteOutcome.Applied) && !DirectoryWrite.alreadyExists(write, result)) {
+            failedGroups.add(step.groupIndex());
+        }
+    }
+
+    /** Reads first, because etcd's delete of a directory also deletes a key that has taken its place. */
+    private WriteOutcome removeDirectory(Write write) {
+        try {
+            Optional<KeyEntry> key = keys.get(write.key());
+            if (key.isPresent()) {
+                return new WriteOutcome.Conflict(write.key(), Optional.of(key.get()));
             }
+        } catch (EtcdException failure) {
+            return new WriteOutcome.Rejected(failure);
+        } catch (InterruptedException _) {
+            return WriteOutcome.interrupted();
         }
-        failedGroups.add(step.groupIndex());
-        if ((write instanceof Write.Delete && write.isGuarded()) || write instanceof DirectoryWrite.Delete) {
-            occupied.addAll(V2Names.path(write.key()).ancestors());
-        }
+        return keys.write(write);
     }
 }

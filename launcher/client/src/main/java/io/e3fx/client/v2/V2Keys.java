@@ -227,9 +227,16 @@ final class V2Keys implements KeyAccess {
             case DirectoryWrite.Set _ -> client.setDirectory(key, ttl);
             case DirectoryWrite.Update _ -> client.updateDirectory(key, ttl);
             case DirectoryWrite.Delete _ -> client.deleteDirectory(key);
+            case DirectoryWrite.DeleteWithHidden _ -> deleteWithHidden(key);
             case Write.Extension _ ->
                 throw V2Client.unsupported("the v2 API does not support this write of " + write.key());
         };
+    }
+
+    private Reply<V2Response> deleteWithHidden(String directory) throws EtcdException, InterruptedException {
+        // A stale member could list nothing although the directory has keys.
+        boolean listsNothing = client.get(directory, ReadOption.QUORUM).value().nodes().isEmpty();
+        return listsNothing ? client.deleteRecursively(directory) : client.deleteDirectory(directory);
     }
 
     /**
@@ -287,7 +294,7 @@ final class V2Keys implements KeyAccess {
         }
         return switch (write) {
             case Write.Put put -> node.value().equals(Optional.of(put.value()));
-            case Write.Delete _, Write.DeletePrefix _, DirectoryWrite.Delete _ -> !event.isExpiry();
+            case Write.Delete _, Write.DeletePrefix _, DirectoryWrite.Delete _, DirectoryWrite.DeleteWithHidden _ -> !event.isExpiry();
             case DirectoryWrite _ -> node instanceof DirectoryNode;
             case Write.SetTtl _, Write.Extension _ -> false;
         };

@@ -7,7 +7,6 @@ import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.Ttl;
-import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
 
 /** The keyspace that a plan writes to, with the restrictions of its API. Reads block. */
 public interface Destination {
@@ -36,7 +34,7 @@ public interface Destination {
 
     KeyValues keys();
 
-    /** Returns the means to run several {@link #count}s. */
+    /** Returns the means to run several reads at once. */
     default BulkReads<?> bulk() {
         return new BulkReads<>(keys(), Optional.empty());
     }
@@ -49,10 +47,10 @@ public interface Destination {
     Targets read(WantedPuts wanted, Consumer<PlanItem<KeyEntry>> sink, Consumer<ReadProgress> progress)
             throws EtcdException, InterruptedException;
 
-    /**
-     * Counts the keys that a prefix delete would remove. If {@code progress} throws an exception, the read is aborted.
-     */
-    int count(Write.DeletePrefix delete, IntConsumer progress) throws EtcdException, InterruptedException;
+    /** Applies groups of writes, as {@link MutationTask#apply} does. */
+    default void apply(MutationTask task, List<Mutation.Group> groups, Consumer<Mutation.Step> onNotApplied) {
+        task.apply(groups, onNotApplied);
+    }
 
     /** Returns why a write was not applied; empty if the write is no longer needed. */
     default Optional<TaskFailure> failure(Mutation.Step failed, Optional<Stored> wanted) {

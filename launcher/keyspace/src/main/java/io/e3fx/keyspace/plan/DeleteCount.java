@@ -6,7 +6,8 @@ import io.e3fx.client.kv.Write;
 /** The number of keys that the deletes of a plan remove, for the confirmation. Immutable. */
 public sealed interface DeleteCount {
 
-    record Exact(int keys, int subdirectories, boolean isUndoable) implements DeleteCount {}
+    /** An exact count. The deleted values of v2 are held in memory, and may not fit the undo history's limit. */
+    record Exact(int keys, int subdirectories, boolean fitsHistory) implements DeleteCount {}
 
     /** A lower bound on the number of keys and subdirectories. */
     record AtLeast(int entries) implements DeleteCount {}

@@ -2,7 +2,6 @@ package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
@@ -17,6 +16,7 @@ import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.run.LoggedRun;
 import io.e3fx.keyspace.run.Step;
 import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
@@ -24,12 +24,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.concurrent.CancellationException;
 
 /**
  * Applies the puts of a plan and then its deletes. Each key gets one group of writes: a put of the target and, for a
@@ -110,7 +106,8 @@ public record PlanRun(Destination destination, Plan plan, OperationLimits limits
                     item,
                     new Group(edits(item, now).stream().map(Step.Edit::write).toList())));
         }
-        task.apply(
+        destination.apply(
+                task,
                 steps.stream().map(Destination.Step::group).toList(),
                 failed -> report(steps.get(failed.groupIndex()).item().source(), failed, task));
     }
@@ -197,29 +194,18 @@ public record PlanRun(Destination destination, Plan plan, OperationLimits limits
     }
 
     private void deleteWithoutTransactions(MutationTask task) {
-        List<Group> groups = new ArrayList<>();
-        Map<Key, Integer> keyCounts = new HashMap<>();
-        for (Write delete : plan.deletes()) {
-            groups.add(Group.of(delete));
-            if (delete instanceof Write.DeletePrefix prefix) {
-                keyCount(prefix, task).ifPresent(count -> keyCounts.put(prefix.key(), count));
-            }
+        List<Group> groups = plan.deletes().stream().map(Group::of).toList();
+        if (groups.isEmpty()) {
+            return;
         }
-        if (!groups.isEmpty()) {
-            task.apply(groups, keyCounts, failed -> task.fail(MutationTask.failure(failed, Optional.empty())));
-        }
-    }
-
-    /** Without a count, the report lists the prefix as one directory. */
-    private OptionalInt keyCount(Write.DeletePrefix prefix, MutationTask task) {
-        try {
-            task.checkRunning();
-            return OptionalInt.of(destination.count(prefix, _ -> task.checkRunning()));
-        } catch (EtcdException | CancellationException _) {
-            return OptionalInt.empty();
-        } catch (InterruptedException _) {
-            task.interrupted();
-            return OptionalInt.empty();
+        destination.apply(
+                task,
+                groups,
+                failed -> destination.failure(failed, Optional.empty()).ifPresentOrElse(task::fail, task::completeStep));
+        KeyTally applied = task.report().applied();
+        if (!applied.isDestructive() && !plan.hasTargets()) {
+            // Without a deleted key, the result names the deleted directories.
+            task.complete(0, KeyTally.of(KeyTally.Effect.DELETE_TREE, applied.count(KeyTally.Effect.DIRECTORY)));
         }
     }
 }

@@ -4,8 +4,9 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
@@ -14,14 +15,16 @@ import io.e3fx.keyspace.destination.KeyEntryCodec;
 import io.e3fx.keyspace.disk.DiskLists;
 import io.e3fx.keyspace.disk.LazyList;
 import io.e3fx.keyspace.disk.Spool;
-import io.e3fx.keyspace.plan.DeleteCount;
 import io.e3fx.keyspace.plan.DeleteCount.AtLeast;
 import io.e3fx.keyspace.plan.DeleteCount.Exact;
 import io.e3fx.keyspace.plan.DeleteCount.PartlyUnreadable;
 import io.e3fx.keyspace.run.DeleteLoad;
 import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.undo.JournalLimits;
+import io.e3fx.keyspace.v2.CountedDirectories;
 import io.e3fx.keyspace.v2.V2Destination;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,7 +62,7 @@ public final class DeleteCounter {
             throws EtcdException, InterruptedException {
         DeleteCounter small = new DeleteCounter(deletes, /* isLarge= */ false, progress);
         if (access.revisions().isEmpty()) {
-            return DeletePreview.unlisted(deletes, small.countV2(access));
+            return small.listV2(access);
         }
         try {
             return DiskLists.fill(files -> small.list(access.inBulk(), files));
@@ -101,7 +104,7 @@ public final class DeleteCounter {
                             ? deletes.get(singles.get(i))
                             : inside.get(i - singles.size()).deleteIfUnchanged());
             return new DeletePreview(
-                    deletes, new Exact(keys.size(), 0, true), keys, owners.build(), keyBytes, isLarge, files);
+                    deletes, new Exact(keys.size(), 0, true), keys, owners.build(), keyBytes, isLarge, CountedDirectories.NONE, files);
         }
     }
 
@@ -139,30 +142,40 @@ public final class DeleteCounter {
         progress.accept(new ReadProgress(ReadProgress.Stage.LOADING, doneCount, totalCount));
     }
 
-    /** The result ends at the first directory that cannot be counted exactly. */
-    private DeleteCount countV2(KeyAccess access) throws EtcdException, InterruptedException {
-        ReadBounds undoable = JournalLimits.defaults().captureBounds();
-        List<TreePath> tops = deletes.stream()
-                .filter(Write.DeletePrefix.class::isInstance)
-                .map(delete -> TreePath.deletedBy((Write.DeletePrefix) delete))
-                .toList();
-        int keys = deletes.size() - tops.size();
-        int directories = 0;
-        boolean isUndoable = true;
-        for (TreePath top : tops) {
-            int before = keys + directories;
-            try {
-                Subtree tree = access.subtree(
-                        top,
-                        V2Destination.COUNTED,
-                        count -> progress.accept(new ReadProgress(ReadProgress.Stage.LOADING, before + count, 0)));
-                keys += tree.keys().size();
-                directories += Math.max(0, tree.prefixCount(top) - 1);
-                isUndoable &= tree.size(top) <= undoable.maxNodes() && tree.valueBytes() <= undoable.maxValueBytes();
-            } catch (TooLargeException tooLarge) {
-                return new AtLeast(before + tooLarge.count() - 1);
+    /** Lists nothing if the directories have more entries than may be held in memory. */
+    private DeletePreview listV2(KeyAccess access) throws EtcdException, InterruptedException {
+        List<Write> keys = new ArrayList<>();
+        List<TreePath> tops = new ArrayList<>();
+        for (Write delete : deletes) {
+            if (delete instanceof Write.DeletePrefix prefix) {
+                tops.add(TreePath.deletedBy(prefix));
+            } else {
+                keys.add(delete);
             }
         }
-        return new Exact(keys, directories, isUndoable);
+        List<Subtree> trees;
+        try {
+            trees = new SubtreeReads(access, V2Destination.COUNTED, progress).read(tops);
+        } catch (TooLargeException tooLarge) {
+            return DeletePreview.unlisted(deletes, new AtLeast(keys.size() + tooLarge.count() - 1));
+        }
+        List<KeyEntry> inside = trees.stream()
+                .flatMap(tree -> tree.entries().stream())
+                .sorted(Comparator.comparing(KeyEntry::key))
+                .toList();
+        inside.forEach(entry -> keys.add(entry.deleteIfUnchanged()));
+        List<TreePath> directories = trees.stream()
+                .flatMap(DirectoryTree::storedDirectories)
+                .map(DirectoryNode::path)
+                .filter(path -> !path.isRoot())
+                .toList();
+        long bytes = inside.stream()
+                .mapToLong(entry -> entry.key().bytes().size() + entry.valueBytes())
+                .sum();
+        Exact count = new Exact(
+                keys.size(),
+                Math.max(0, directories.size() - tops.size()),
+                bytes <= JournalLimits.defaults().maxBytes());
+        return DeletePreview.ofV2(keys, count, new CountedDirectories(directories));
     }
 }

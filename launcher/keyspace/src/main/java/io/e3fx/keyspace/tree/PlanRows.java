@@ -14,8 +14,8 @@ public final class PlanRows {
     private PlanRows() {}
 
     /**
-     * Returns a plan that deletes the rows. Directories are deleted recursively. A key is deleted only if it has not
-     * changed since it was shown.
+     * Returns a plan that deletes the rows. Directories are deleted recursively, which v2 cannot guard; the
+     * plans of a {@link DeletePreview} can. A key is deleted only if it has not changed since it was shown.
      *
      * @param revision the v3 revision of the preview. A key that was written to one of the directories after this
      *     revision is not deleted, and is reported as a failure.

@@ -8,11 +8,8 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteEvent;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.UndoRejection;
-import io.e3fx.keyspace.v2.DirectoryCapture;
 import io.e3fx.keyspace.v2.DirectoryChange;
-import io.e3fx.keyspace.v2.DirectoryWrites;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -81,23 +78,6 @@ public record Change(
                 isOtherKind ? Optional.of(UndoRejection.OTHER_KIND) : Optional.empty());
     }
 
-    /** Creates the changes of a recursive v2 delete. */
-    static List<Change> removed(WriteEvent event, DirectoryCapture captured, Instant at) {
-        if (captured.rejection().isPresent()) {
-            return List.of(of(event, at).withRejection(captured.rejection().get()));
-        }
-        return captured.nodes().stream()
-                .map(node -> new Change(
-                        at,
-                        event.type(),
-                        node.key(),
-                        Optional.of(node),
-                        Optional.empty(),
-                        event.node().modRevision(),
-                        Optional.empty()))
-                .toList();
-    }
-
     /** Creates the change for a write whose outcome is unknown. */
     static Change unknown(Write write, Instant at) {
         return unknown(write.isDelete() ? EventType.DELETE : EventType.PUT, write.key(), at);
@@ -118,8 +98,7 @@ public record Change(
      */
     public Optional<Write> request() {
         return switch (kind()) {
-            case DIRECTORY_DELETED -> before.map(_ -> DirectoryWrites.deleteRecursively(key));
-            case KEY_DELETED -> before.map(GuardedWrites::delete);
+            case KEY_DELETED, DIRECTORY_DELETED -> before.map(GuardedWrites::delete);
             case KEY_CREATED, DIRECTORY_CREATED -> after.map(node -> GuardedWrites.create(node, node.sameTtl()));
             case VALUE_CHANGED, TTL_CHANGED, NO_RESPONSE ->
                 after.map(node ->

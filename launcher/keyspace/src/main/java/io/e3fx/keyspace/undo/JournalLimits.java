@@ -8,7 +8,7 @@ import io.e3fx.client.kv.ReadBounds;
  * @param maxEntries the number of entries to keep; older ones are evicted, so that the list stays fast
  * @param maxBytes the maximum size of the entries in memory. The newest entry is always kept, so its size is limited
  *     only by the maximum size of a plan.
- * @param captureBounds how much of a deleted v2 directory, or of what a raw request has changed, is read for undo;
+ * @param captureBounds how much of what a raw request has changed is read for undo;
  *     more would take too much time and memory
  */
 public record JournalLimits(int maxEntries, long maxBytes, ReadBounds captureBounds) {
@@ -20,8 +20,7 @@ public record JournalLimits(int maxEntries, long maxBytes, ReadBounds captureBou
     }
 
     /**
-     * Returns the default limits: 1,000 entries, 32 MiB, and 10,000 keys or 16 MiB per deleted
-     * directory.
+     * Returns the default limits: 1,000 entries, 32 MiB, and 10,000 keys or 16 MiB per raw request.
      */
     public static JournalLimits defaults() {
         return new JournalLimits(1000, 32L << 20, new ReadBounds(10_000, 16L << 20));

@@ -30,23 +30,19 @@ import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.task.WrittenKeys;
 import io.e3fx.keyspace.undo.JournalEntry.Item;
-import io.e3fx.keyspace.v2.DirectoryCapture;
 import io.e3fx.keyspace.v2.HiddenKeys;
 import io.e3fx.keyspace.v2.RawWrites;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * A {@link KeyAccess} that records every write in the undo journal. A v3 task gets a {@link RunLog} for that. The
- * contents of a deleted v2 directory are read before the delete is sent, up to a limit. Thread-safe.
+ * A {@link KeyAccess} that records every write in the undo journal. A v3 task gets a {@link RunLog} for that. A
+ * recursive v2 delete cannot be undone. Thread-safe.
  */
 public final class JournaledKeys extends ForwardingReads implements RunContext.Journaled {
 
@@ -117,7 +113,6 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
     @Override
     public WriteOutcome write(Write write) {
         Recorder recorder = new Recorder(Mutation.of(write), _ -> {});
-        recorder.beforeWrite(write);
         WriteOutcome outcome = keys.write(write);
         recorder.completed(List.of(new Mutation.Step(0, write, outcome)));
         return outcome;
@@ -349,7 +344,6 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
         private final Mutation mutation;
         private final Mutation.Listener next;
         private final long firstGroup;
-        private final Map<Key, DirectoryCapture> captures = new ConcurrentHashMap<>();
 
         Recorder(Mutation mutation, Mutation.Listener next) {
             Key first = mutation.groups().getFirst().writes().getFirst().key();
@@ -358,14 +352,6 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
             this.mutation = mutation;
             this.next = next;
             this.firstGroup = journalHolder.reserveGroups(mutation.groups().size());
-        }
-
-        @Override
-        public void beforeWrite(Write write) {
-            if (write instanceof Write.DeletePrefix && revisions().isEmpty()) {
-                captures.put(write.key(), DirectoryCapture.read(keys, write.key(), limits.captureBounds()));
-            }
-            next.beforeWrite(write);
         }
 
         @Override
@@ -413,14 +399,11 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
 
         private List<Change> changesOf(Write write, WriteOutcome outcome) {
             Instant now = clock.instant();
-            DirectoryCapture captured =
-                    Objects.requireNonNullElse(captures.remove(write.key()), DirectoryCapture.UNREAD);
             if (!(outcome instanceof WriteOutcome.Applied(WriteEvent event))) {
                 return outcome instanceof WriteOutcome.Unknown ? List.of(Change.unknown(write, now)) : List.of();
             }
-            return write instanceof Write.DeletePrefix
-                    ? Change.removed(event, captured, now)
-                    : List.of(Change.of(event, now));
+            Change change = Change.of(event, now);
+            return List.of(write instanceof Write.DeletePrefix ? change.withRejection(UndoRejection.UNREAD) : change);
         }
     }
 }

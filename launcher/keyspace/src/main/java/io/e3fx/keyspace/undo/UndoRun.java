@@ -20,6 +20,7 @@ import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.v2.DirectoryWrites;
 import io.e3fx.keyspace.v2.NodeVersion;
+import io.e3fx.keyspace.v2.RefusedDirectories;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -42,6 +43,8 @@ public final class UndoRun implements Job {
 
     /** The indexes of the items that were undone or redone. */
     private final Set<Integer> completed = new HashSet<>();
+
+    private final List<Key> expiredDirectories = new ArrayList<>();
 
     public UndoRun(JournaledKeys keys, JournalEntry entry, Direction direction) {
         this.keys = keys;
@@ -100,7 +103,7 @@ public final class UndoRun implements Job {
         task.apply(
                 groups,
                 Map.of(),
-                failed -> {
+                new RefusedDirectories(keys, task, groups, failed -> {
                     if (task.hasTransactions() && failed.outcome() instanceof WriteOutcome.Conflict) {
                         conflicts
                                 .computeIfAbsent(items.get(failed.groupIndex()), _ -> new ArrayList<>())
@@ -108,7 +111,7 @@ public final class UndoRun implements Job {
                     } else {
                         task.fail(failure(change(item(items, failed)), failed));
                     }
-                },
+                }),
                 applied -> keys.journalHolder().update(journal -> markApplied(journal, items, applied)));
         List<List<Integer>> again = new ArrayList<>();
         conflicts.forEach((group, steps) -> {
@@ -151,11 +154,7 @@ public final class UndoRun implements Job {
             } catch (InterruptedException _) {
                 task.interrupted();
             }
-            UndoRequest request = UndoRequest.of(
-                    change,
-                    direction,
-                    keys.journalHolder().journal(),
-                    keys.clock().instant());
+            UndoRequest request = request(change);
             switch (request) {
                 case UndoRequest.Send(Write write) -> writes.add(write);
                 case UndoRequest.SendIfSame(Write write, Stored expected) -> {
@@ -179,6 +178,20 @@ public final class UndoRun implements Job {
             }
         }
         return Optional.of(writes);
+    }
+
+    private UndoRequest request(Change change) {
+        UndoRequest expired = new UndoRequest.Impossible(UndoRejection.EXPIRED);
+        // A key would recreate its expired directory, but without the TTL.
+        if (expiredDirectories.stream().anyMatch(directory -> DirectoryWrites.covers(directory, change.key()))) {
+            return expired;
+        }
+        UndoRequest request = UndoRequest.of(
+                change, direction, keys.journalHolder().journal(), keys.clock().instant());
+        if (request.equals(expired) && change.kind() == Change.Kind.DIRECTORY_DELETED) {
+            expiredDirectories.add(change.key());
+        }
+        return request;
     }
 
     /** Applies the rule of {@link OwnExpiry}. In v2, the elapsed TTL stands in for the lease. */

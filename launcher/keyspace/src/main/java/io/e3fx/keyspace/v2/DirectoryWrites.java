@@ -52,12 +52,21 @@ public final class DirectoryWrites {
 
     /** Converts an error that only v2 reports to a failure; empty for any other outcome. */
     public static Optional<TaskFailure> failure(Mutation.Step failed) {
-        Key key = failed.write().key();
-        return switch (errorCode(failed.outcome())) {
-            case ErrorCode.KEY_EXISTS -> Optional.of(new TaskFailure.Exists(key));
-            case ErrorCode.DIRECTORY_NOT_EMPTY -> Optional.of(new TaskFailure.HiddenKeysRemain(key));
-            default -> Optional.empty();
-        };
+        return errorCode(failed.outcome()) == ErrorCode.KEY_EXISTS
+                ? Optional.of(new TaskFailure.Exists(failed.write().key()))
+                : Optional.empty();
+    }
+
+    static boolean isNotEmpty(WriteOutcome outcome) {
+        return errorCode(outcome) == ErrorCode.DIRECTORY_NOT_EMPTY;
+    }
+
+    /** Whether the write tried to delete a directory that no longer exists. */
+    static boolean isAlreadyDeleted(Mutation.Step failed) {
+        boolean deletesDirectory = failed.write() instanceof DirectoryWrite && failed.write().isDelete();
+        return deletesDirectory
+                && failed.outcome() instanceof WriteOutcome.Conflict conflict
+                && conflict.current().isEmpty();
     }
 
     /** Whether a write was rejected because a directory or another key already occupies the target path. */
@@ -94,10 +103,6 @@ public final class DirectoryWrites {
         return outcome instanceof WriteOutcome.Rejected(RejectedException rejected)
                 ? ErrorCode.of(rejected.error())
                 : 0;
-    }
-
-    public static Write deleteRecursively(Key directory) {
-        return V2Names.path(directory).deleteAll();
     }
 
     /**

@@ -7,7 +7,6 @@ import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Stored;
-import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.tree.KeyAccess;
@@ -24,6 +23,7 @@ import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.Targets;
 import io.e3fx.keyspace.destination.WantedPuts;
 import io.e3fx.keyspace.destination.tree.TreeSource;
+import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
@@ -37,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -171,16 +170,14 @@ public record V2Destination(KeyAccess keys) implements Destination {
     }
 
     @Override
-    public int count(Write.DeletePrefix delete, IntConsumer progress) throws EtcdException, InterruptedException {
-        return keys.subtree(TreePath.deletedBy(delete), COUNTED, progress)
-                .entries()
-                .size();
+    public void apply(MutationTask task, List<Mutation.Group> groups, Consumer<Mutation.Step> onNotApplied) {
+        task.apply(groups, new RefusedDirectories(keys, task, groups, onNotApplied));
     }
 
-    /** Tolerates a directory that already exists, because another client may have created it after planning. */
+    /** Tolerates a directory that has been created, has been deleted or has expired after planning. */
     @Override
     public Optional<TaskFailure> failure(Mutation.Step failed, Optional<Stored> wanted) {
-        return DirectoryWrite.alreadyExists(failed.write(), failed.outcome())
+        return DirectoryWrite.alreadyExists(failed.write(), failed.outcome()) || DirectoryWrites.isAlreadyDeleted(failed)
                 ? Optional.empty()
                 : DirectoryWrites.failure(failed).or(() -> Destination.super.failure(failed, wanted));
     }

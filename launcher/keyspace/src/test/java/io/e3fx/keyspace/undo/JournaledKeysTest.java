@@ -28,6 +28,8 @@ import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.GatewayCall;
 import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
+import io.e3fx.keyspace.plan.OperationLimits;
+import io.e3fx.keyspace.plan.PlanRun;
 import io.e3fx.keyspace.request.ApiRequest;
 import io.e3fx.keyspace.run.LogFile;
 import io.e3fx.keyspace.task.Job;
@@ -36,6 +38,9 @@ import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.task.UndoRejection;
+import io.e3fx.keyspace.tree.DeleteCounter;
+import io.e3fx.keyspace.tree.DeletePreview;
+import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.testkit.KitKeys;
@@ -44,9 +49,11 @@ import io.e3fx.testkit.TestKit;
 import io.e3fx.testkit.VirtualScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -257,60 +264,63 @@ class JournaledKeysTest {
     }
 
     @Test
-    void undoRestoresDeletedDirectoryExceptHiddenKeys() {
+    void undoRestoresEveryDirectoryOfADelete() {
         cluster.use(ApiVersion.V2);
-        cluster.put("/d/a/x", "1");
-        cluster.put("/d/b", "2");
-        cluster.put("/d/_hidden", "3");
-        keys.write(TreePath.of("/d").deleteAll());
+        cluster.put("/a/d/x", "1");
+        cluster.put("/b/k", "2");
+        deleteDirectories("/a", "/b");
         assertThat(cluster.paths()).isEmpty();
         assertThat(undo().isAllDone()).isTrue();
-        assertThat(cluster.paths()).containsExactly("/d", "/d/a", "/d/a/x", "/d/b");
-        assertThat(cluster.value("/d/_hidden")).isEmpty();
+        assertThat(cluster.paths()).containsExactly("/a", "/a/d", "/a/d/x", "/b", "/b/k");
         assertThat(redo().isAllDone()).isTrue();
         assertThat(cluster.paths()).isEmpty();
     }
 
     @Test
-    void undoRestoresEveryDirectoryDeletedByOneMutation() {
-        cluster.use(ApiVersion.V2);
-        cluster.put("/a/k", "1");
-        cluster.put("/b/k", "2");
-        Mutation deletes = new Mutation(List.of(
-                Mutation.Group.of(TreePath.of("/a").deleteAll()),
-                Mutation.Group.of(TreePath.of("/b").deleteAll())));
-        clock.call(Executors.callable(() -> keys.apply(deletes, 2, () -> false, _ -> {})));
-        assertThat(cluster.paths()).isEmpty();
-
-        assertThat(undo().isAllDone()).isTrue();
-        assertThat(cluster.paths()).containsExactly("/a", "/a/k", "/b", "/b/k");
-    }
-
-    @Test
-    void redoOfDirectoryDeleteKeepsKeyAddedSinceUndo() {
+    void redoOfDirectoryDeleteKeepsAndNamesKeyAddedSinceUndo() {
         cluster.use(ApiVersion.V2);
         cluster.put("/d/a", "1");
-        keys.write(TreePath.of("/d").deleteAll());
+        deleteDirectories("/d");
         undo();
         cluster.put("/d/new", "theirs");
         TaskReport report = redo();
-        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(Key.of("/d")));
+        assertThat(report.failures()).containsExactly(new TaskFailure.Added(Key.of("/d/new")));
         assertThat(cluster.paths()).containsExactly("/d", "/d/new");
     }
 
     @Test
-    void cannotUndoDeleteThatIsTooLargeToRecord() {
+    void undoDoesNotReviveAnExpiredDirectoryWithoutItsTtl() {
         cluster.use(ApiVersion.V2);
-        for (int i = 0; i < 4; i++) {
-            cluster.put("/d/" + i, "");
-        }
+        cluster.write(new DirectoryWrite.Create(Key.of("/d"), new Ttl.Seconds(60)));
+        cluster.put("/d/a", "1");
+        deleteDirectories("/d");
+        clock.advance(Duration.ofSeconds(61));
+        assertThat(undo().failures()).contains(new TaskFailure.Impossible(Key.of("/d/a"), UndoRejection.EXPIRED));
+        assertThat(cluster.paths()).isEmpty();
+    }
+
+    @Test
+    void cannotUndoRecursiveV2Delete() {
+        cluster.use(ApiVersion.V2);
+        cluster.put("/d/a", "");
         keys.write(TreePath.of("/d").deleteAll());
         assertThat(cluster.paths()).isEmpty();
         assertThat(keys.isUndoable(
                         keys.journalHolder().journal().entries().getLast().number()))
                 .isFalse();
-        assertThat(undo().failures())
-                .containsExactly(new TaskFailure.Impossible(Key.of("/d"), UndoRejection.TOO_LARGE));
+        assertThat(undo().failures()).containsExactly(new TaskFailure.Impossible(Key.of("/d"), UndoRejection.UNREAD));
+    }
+
+    private void deleteDirectories(String... paths) {
+        KeyAccess task = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.DELETE, paths[0]));
+        List<Write> deletes = Stream.of(paths).<Write>map(path -> TreePath.of(path).deleteAll()).toList();
+        TaskReport report = clock.call(() -> {
+            try (DeletePreview preview = DeleteCounter.preview(task, deletes, _ -> {})) {
+                return new PlanRun(TreePlanner.destination(task), preview.planWithout(new BitSet()), OperationLimits.defaults(), clock)
+                        .run(new Unwatched());
+            }
+        });
+        assertThat(report.isAllDone()).isTrue();
     }
 
     @Test

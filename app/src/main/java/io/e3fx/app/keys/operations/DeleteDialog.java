@@ -281,7 +281,8 @@ final class DeleteDialog extends RequestDialog {
 
     /** Without a list of its keys, a v2 directory can only be deleted recursively. */
     private void offerEverything() {
-        plan = PlanRows.deleting(nodes.stream().filter(node -> !isModifiedKey(node)).toList(), revision);
+        plan = PlanRows.deleting(
+                nodes.stream().filter(node -> !isModifiedKey(node)).toList(), revision);
         message.setText(context.texts().join(message.getText(), context.texts().get("delete.everything.sentence")));
         unlisted.setText(context.texts().get("delete.everything"));
         Nodes.show(unlisted, true);

@@ -190,7 +190,8 @@ abstract class OperationsIT {
                 keys, LogFile::temporary, new TasksViewModel(background, Optional::empty), background, clock, _ -> {});
         KeyAccess task = changes.keys().asOneEntry(new TaskLabel(TaskLabel.Activity.DELETE, "/a"));
         Plan plan = previewDelete("/a").planWithout(new BitSet());
-        TaskReport report = new PlanRun(TreePlanner.destination(task), plan, LIMITS, clock).run(new Watcher(_ -> false));
+        TaskReport report =
+                new PlanRun(TreePlanner.destination(task), plan, LIMITS, clock).run(new Watcher(_ -> false));
         assertThat(report.isAllDone()).isTrue();
 
         changes.undoOrRedoNext(Journal.Direction.UNDO, new Undone());

@@ -235,7 +235,8 @@ final class V2Keys implements KeyAccess {
 
     private Reply<V2Response> deleteWithHidden(String directory) throws EtcdException, InterruptedException {
         // A stale member could list nothing although the directory has keys.
-        boolean listsNothing = client.get(directory, ReadOption.QUORUM).value().nodes().isEmpty();
+        boolean listsNothing =
+                client.get(directory, ReadOption.QUORUM).value().nodes().isEmpty();
         return listsNothing ? client.deleteRecursively(directory) : client.deleteDirectory(directory);
     }
 
@@ -294,7 +295,8 @@ final class V2Keys implements KeyAccess {
         }
         return switch (write) {
             case Write.Put put -> node.value().equals(Optional.of(put.value()));
-            case Write.Delete _, Write.DeletePrefix _, DirectoryWrite.Delete _, DirectoryWrite.DeleteWithHidden _ -> !event.isExpiry();
+            case Write.Delete _, Write.DeletePrefix _, DirectoryWrite.Delete _, DirectoryWrite.DeleteWithHidden _ ->
+                !event.isExpiry();
             case DirectoryWrite _ -> node instanceof DirectoryNode;
             case Write.SetTtl _, Write.Extension _ -> false;
         };

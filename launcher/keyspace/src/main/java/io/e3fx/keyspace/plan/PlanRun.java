@@ -201,7 +201,8 @@ public record PlanRun(Destination destination, Plan plan, OperationLimits limits
         destination.apply(
                 task,
                 groups,
-                failed -> destination.failure(failed, Optional.empty()).ifPresentOrElse(task::fail, task::completeStep));
+                failed ->
+                        destination.failure(failed, Optional.empty()).ifPresentOrElse(task::fail, task::completeStep));
         KeyTally applied = task.report().applied();
         if (!applied.isDestructive() && !plan.hasTargets()) {
             // Without a deleted key, the result names the deleted directories.

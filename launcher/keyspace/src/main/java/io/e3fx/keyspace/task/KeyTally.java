@@ -1,6 +1,5 @@
 package io.e3fx.keyspace.task;
 
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Write;
 import java.util.EnumMap;
@@ -41,28 +40,18 @@ public record KeyTally(Map<Effect, Integer> counts) {
         return count == 0 ? NONE : new KeyTally(Map.of(effect, count));
     }
 
-    /**
-     * Returns the tally for one atomic group of writes.
-     *
-     * @param treeKeyCounts the number of keys in each deleted directory, if known
-     */
-    public static KeyTally of(List<Write> writes, Map<Key, Integer> treeKeyCounts) {
-        return writes.stream()
-                .map(write -> of(write, treeKeyCounts))
-                .reduce(NONE, KeyTally::plus)
-                .asGroup();
+    /** Returns the tally for one atomic group of writes. */
+    public static KeyTally of(List<Write> writes) {
+        return writes.stream().map(KeyTally::of).reduce(NONE, KeyTally::plus).asGroup();
     }
 
-    private static KeyTally of(Write write, Map<Key, Integer> treeKeyCounts) {
+    private static KeyTally of(Write write) {
         return switch (write) {
             case Write.Put put -> of(put.guard().equals(Guard.ABSENT) ? Effect.CREATE : Effect.UPDATE, 1);
 
             case Write.SetTtl _ -> of(Effect.UPDATE, 1);
             case Write.Delete _ -> of(Effect.DELETE, 1);
-            case Write.DeletePrefix tree -> {
-                int keys = treeKeyCounts.getOrDefault(tree.key(), 0);
-                yield keys > 0 ? of(Effect.DELETE, keys) : of(Effect.DELETE_TREE, 1);
-            }
+            case Write.DeletePrefix _ -> of(Effect.DELETE_TREE, 1);
             case Write.Extension _ -> of(Effect.DIRECTORY, 1);
         };
     }

@@ -11,11 +11,9 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -36,7 +34,6 @@ public final class MutationTask {
     private final Job.Monitor monitor;
     private final int maxInFlight;
     private final List<TaskFailure> failures = new ArrayList<>();
-    private final Map<Key, Integer> keyCounts = new ConcurrentHashMap<>();
     private final Optional<QuotaGuard> quotaGuard;
     private KeyTally tally = KeyTally.NONE;
     private int doneCount;
@@ -98,16 +95,7 @@ public final class MutationTask {
      *     or {@link #dropStep}
      */
     public void apply(List<Group> groups, Consumer<Mutation.Step> onNotApplied) {
-        apply(groups, Map.of(), onNotApplied);
-    }
-
-    /**
-     * Applies the groups of writes, and adds them to the task's total number of steps.
-     *
-     * @param treeKeyCounts the number of keys to report for each deleted directory
-     */
-    public void apply(List<Group> groups, Map<Key, Integer> treeKeyCounts, Consumer<Mutation.Step> onNotApplied) {
-        apply(groups, treeKeyCounts, onNotApplied, _ -> {});
+        apply(groups, onNotApplied, _ -> {});
     }
 
     /**
@@ -115,12 +103,7 @@ public final class MutationTask {
      *
      * @param applied receives the applied writes after each request
      */
-    public void apply(
-            List<Group> groups,
-            Map<Key, Integer> treeKeyCounts,
-            Consumer<Mutation.Step> onNotApplied,
-            Consumer<List<Mutation.Step>> applied) {
-        keyCounts.putAll(treeKeyCounts);
+    public void apply(List<Group> groups, Consumer<Mutation.Step> onNotApplied, Consumer<List<Mutation.Step>> applied) {
         Queue<Mutation.Step> written = new ConcurrentLinkedQueue<>();
         updateProgress(
                 0,
@@ -159,7 +142,7 @@ public final class MutationTask {
                 .collect(Collectors.groupingBy(
                         Mutation.Step::groupIndex, Collectors.mapping(Mutation.Step::write, Collectors.toList())))
                 .values()
-                .forEach(writes -> add(KeyTally.of(writes, treeKeyCounts)));
+                .forEach(writes -> add(KeyTally.of(writes)));
     }
 
     private synchronized void add(KeyTally more) {
@@ -174,7 +157,7 @@ public final class MutationTask {
 
     /** Reports why a step was not done. */
     public void fail(TaskFailure failure) {
-        fail(failure, Math.max(1, keyCounts.getOrDefault(failure.key(), 1)));
+        fail(failure, 1);
     }
 
     /** Reports a failure that affects this many keys. */

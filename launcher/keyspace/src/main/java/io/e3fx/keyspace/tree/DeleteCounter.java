@@ -104,7 +104,14 @@ public final class DeleteCounter {
                             ? deletes.get(singles.get(i))
                             : inside.get(i - singles.size()).deleteIfUnchanged());
             return new DeletePreview(
-                    deletes, new Exact(keys.size(), 0, true), keys, owners.build(), keyBytes, isLarge, CountedDirectories.NONE, files);
+                    deletes,
+                    new Exact(keys.size(), 0, true),
+                    keys,
+                    owners.build(),
+                    keyBytes,
+                    isLarge,
+                    CountedDirectories.NONE,
+                    files);
         }
     }
 

@@ -76,11 +76,13 @@ public final class DeletePreview implements AutoCloseable {
     }
 
     static DeletePreview ofV2(List<Write> keys, DeleteCount.Exact count, CountedDirectories directories) {
-        return new DeletePreview(keys, count, keys, IntStream.range(0, keys.size()), 0, false, directories, new DiskLists());
+        return new DeletePreview(
+                keys, count, keys, IntStream.range(0, keys.size()), 0, false, directories, new DiskLists());
     }
 
     static DeletePreview unlisted(List<Write> deletes, DeleteCount count) {
-        return new DeletePreview(deletes, count, List.of(), IntStream.empty(), 0, false, CountedDirectories.NONE, new DiskLists());
+        return new DeletePreview(
+                deletes, count, List.of(), IntStream.empty(), 0, false, CountedDirectories.NONE, new DiskLists());
     }
 
     /** Whether the directories are so large that they are deleted in batches by default. */
@@ -101,7 +103,11 @@ public final class DeletePreview implements AutoCloseable {
     public Plan planWithout(BitSet cleared) {
         BitSet kept = cleared.get(0, owners.length);
         if (count instanceof DeleteCount.Exact exact && !directories.paths().isEmpty()) {
-            return planV2(exact, kept, directories.deletesKeeping(kept.stream().mapToObj(row -> keys.get(row).key())));
+            return planV2(
+                    exact,
+                    kept,
+                    directories.deletesKeeping(
+                            kept.stream().mapToObj(row -> keys.get(row).key())));
         }
         BitSet whole = prefixes.get(0, deletes.size());
         kept.stream().forEach(row -> whole.clear(owners[row]));
@@ -157,7 +163,8 @@ public final class DeletePreview implements AutoCloseable {
                 .count();
         DeleteCount rest = new DeleteCount.Exact(selected.size(), subdirectories, all.fitsHistory());
         return Plan.deleting(
-                new PlannedDeletes(() -> writes, selected.size(), removals.size(), Optional.of(rest), Growth.NONE, false),
+                new PlannedDeletes(
+                        () -> writes, selected.size(), removals.size(), Optional.of(rest), Growth.NONE, false),
                 List.of(),
                 files);
     }

@@ -102,7 +102,6 @@ public final class UndoRun implements Job {
         Map<List<Integer>, List<Mutation.Step>> conflicts = new LinkedHashMap<>();
         task.apply(
                 groups,
-                Map.of(),
                 new RefusedDirectories(keys, task, groups, failed -> {
                     if (task.hasTransactions() && failed.outcome() instanceof WriteOutcome.Conflict) {
                         conflicts

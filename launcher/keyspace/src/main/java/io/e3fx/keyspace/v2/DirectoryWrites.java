@@ -63,7 +63,8 @@ public final class DirectoryWrites {
 
     /** Whether the write tried to delete a directory that no longer exists. */
     static boolean isAlreadyDeleted(Mutation.Step failed) {
-        boolean deletesDirectory = failed.write() instanceof DirectoryWrite && failed.write().isDelete();
+        boolean deletesDirectory =
+                failed.write() instanceof DirectoryWrite && failed.write().isDelete();
         return deletesDirectory
                 && failed.outcome() instanceof WriteOutcome.Conflict conflict
                 && conflict.current().isEmpty();

@@ -177,7 +177,8 @@ public record V2Destination(KeyAccess keys) implements Destination {
     /** Tolerates a directory that has been created, has been deleted or has expired after planning. */
     @Override
     public Optional<TaskFailure> failure(Mutation.Step failed, Optional<Stored> wanted) {
-        return DirectoryWrite.alreadyExists(failed.write(), failed.outcome()) || DirectoryWrites.isAlreadyDeleted(failed)
+        return DirectoryWrite.alreadyExists(failed.write(), failed.outcome())
+                        || DirectoryWrites.isAlreadyDeleted(failed)
                 ? Optional.empty()
                 : DirectoryWrites.failure(failed).or(() -> Destination.super.failure(failed, wanted));
     }

@@ -313,10 +313,16 @@ class JournaledKeysTest {
 
     private void deleteDirectories(String... paths) {
         KeyAccess task = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.DELETE, paths[0]));
-        List<Write> deletes = Stream.of(paths).<Write>map(path -> TreePath.of(path).deleteAll()).toList();
+        List<Write> deletes = Stream.of(paths)
+                .<Write>map(path -> TreePath.of(path).deleteAll())
+                .toList();
         TaskReport report = clock.call(() -> {
             try (DeletePreview preview = DeleteCounter.preview(task, deletes, _ -> {})) {
-                return new PlanRun(TreePlanner.destination(task), preview.planWithout(new BitSet()), OperationLimits.defaults(), clock)
+                return new PlanRun(
+                                TreePlanner.destination(task),
+                                preview.planWithout(new BitSet()),
+                                OperationLimits.defaults(),
+                                clock)
                         .run(new Unwatched());
             }
         });

@@ -71,7 +71,7 @@ class ArchitectureTest {
             diagnostics: page session.. ui
             format:
             keys.browser: keys.tree ui
-            keys.drafts: session.. ui.diff
+            keys.drafts: format session.. ui.diff
             keys.editor: format keys.drafts session.. ui ui.diff ui.text ui.value v2
             keys.events: keys.tree keys.changes page session.. ui ui.diff ui.value
             keys.history: keys.editor keys.operations keys.tree page session.. ui ui.diff ui.value

@@ -47,6 +47,22 @@ class FindWindowTest extends KitWindow {
     }
 
     @Test
+    void statusCountsDirectoriesApartAndSaysWhatWasSearched() {
+        driver.choose(SearchTool.OPEN);
+        type("/a");
+        assertThat(status()).isEqualTo("2 keys and 1 directory start with this path.");
+        type("pp/o");
+        assertThat(status()).isEqualTo("1 key starts with this path.");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        type("w");
+        assertThat(status()).isEqualTo("2 matches (1 key and 1 directory) in 3 keys.");
+        type("xyz");
+        assertThat(status()).isEqualTo("No names match in 3 keys.");
+        driver.click("#search-values");
+        assertThat(status()).isEqualTo("No matches in 3 keys.");
+    }
+
+    @Test
     void searchesValuesOnRequestThenCopiesAndDeletesHits() {
         driver.choose(SearchTool.OPEN);
         type("port");
@@ -139,7 +155,7 @@ class FindWindowTest extends KitWindow {
         response.release();
         driver.click("#search-again");
         driver.advance(Duration.ofSeconds(1));
-        assertThat(status()).isEqualTo("No matches in 3 keys.");
+        assertThat(status()).isEqualTo("No names match in 3 keys.");
         driver.click("#search-options");
         driver.robot().clickOn("Regular expression");
         driver.settle();
@@ -159,7 +175,7 @@ class FindWindowTest extends KitWindow {
         }
         driver.choose(SearchTool.OPEN);
         type("one");
-        assertThat(status()).startsWith("Search failed").doesNotContain("No matches");
+        assertThat(status()).startsWith("Search failed").doesNotContain("No matches", "No names");
     }
 
     @Test

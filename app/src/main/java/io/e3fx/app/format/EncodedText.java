@@ -12,8 +12,8 @@ import java.util.OptionalInt;
  * A value and its text in a charset. Both directions are checked by converting back, because some charsets map two
  * characters to the same bytes, or the reverse. Immutable.
  *
- * @param missingAt the offset of the first character that the charset lacks. If there is one, the bytes have a
- *     substitute and must not be stored
+ * @param missingAt the offset of the first character that the charset lacks. If there is one, the bytes are the
+ *     text in UTF-8, so that a draft loses nothing, and must not be written to the key
  */
 public record EncodedText(Bytes bytes, Charset charset, String text, OptionalInt missingAt) {
 
@@ -37,8 +37,10 @@ public record EncodedText(Bytes bytes, Charset charset, String text, OptionalInt
         }
         byte[] bytes = text.getBytes(charset);
         int mismatch = Arrays.mismatch(text.toCharArray(), new String(bytes, charset).toCharArray());
-        return new EncodedText(
-                Bytes.of(bytes), charset, text, mismatch < 0 ? OptionalInt.empty() : OptionalInt.of(mismatch));
+        if (mismatch >= 0) {
+            return new EncodedText(Bytes.of(text), charset, text, OptionalInt.of(mismatch));
+        }
+        return new EncodedText(Bytes.of(bytes), charset, text, OptionalInt.empty());
     }
 
     /** Converts a value from this charset to UTF-8. A value that is not valid in the charset is returned as it is. */

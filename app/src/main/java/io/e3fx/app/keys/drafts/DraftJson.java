@@ -11,6 +11,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.json.JsonObject;
 import io.e3fx.json.JsonStyle;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -28,6 +29,9 @@ final class DraftJson {
     /** The format of a draft that records its connection. */
     private static final int ORIGIN_VERSION = 4;
 
+    /** The format of a draft that is not edited in UTF-8. Earlier releases would save its text in the wrong charset. */
+    private static final int CHARSET_VERSION = 5;
+
     private static final String BASE64 = "Base64";
 
     private DraftJson() {}
@@ -35,7 +39,7 @@ final class DraftJson {
     static String render(Draft draft) {
         boolean isByField =
                 draft.merge().filter(merge -> merge.progress().isByField()).isPresent();
-        JsonObject json = header(draft.origin(), isByField)
+        JsonObject json = header(draft, isByField)
                 .withAll(json("key", draft.key().bytes()))
                 .with("separator", draft.key().separator())
                 .with("own", draft.key().isOwnKey())
@@ -49,25 +53,32 @@ final class DraftJson {
         return JsonStyle.ASCII.write(json.withoutNulls());
     }
 
-    private static JsonObject header(Origin origin, boolean isByField) {
-        if (origin.equals(Origin.NONE)) {
+    private static JsonObject header(Draft draft, boolean isByField) {
+        Origin origin = draft.origin();
+        boolean isUtf8 = draft.encoding().equals(Draft.Encoding.UTF_8);
+        if (isUtf8 && origin.equals(Origin.NONE)) {
             return JsonObject.EMPTY.with("version", isByField ? FIELD_MERGE_VERSION : VERSION);
         }
-        return JsonObject.EMPTY
-                .with("version", ORIGIN_VERSION)
+        JsonObject header = JsonObject.EMPTY
+                .with("version", isUtf8 ? ORIGIN_VERSION : CHARSET_VERSION)
                 .with("connection", origin.name())
                 .with("addresses", Address.texts(origin.addresses()))
                 .with("mergesByField", isByField);
+        if (isUtf8) {
+            return header;
+        }
+        return header.with("charset", draft.encoding().charset().name())
+                .with("lacksCharacter", draft.encoding().lacksCharacter());
     }
 
     /**
-     * Parses a draft in format version 1 to 4. For a corrupt draft, throws an IOException, an IllegalArgumentException
+     * Parses a draft in format version 1 to 5. For a corrupt draft, throws an IOException, an IllegalArgumentException
      * or a DateTimeException.
      */
     static Draft parse(String text) throws IOException {
         JsonObject json = JsonObject.parse(text);
         long version = json.number("version");
-        if (version < 1 || version > ORIGIN_VERSION) {
+        if (version < 1 || version > CHARSET_VERSION) {
             throw new IOException("unknown draft format");
         }
         boolean isByField = version == FIELD_MERGE_VERSION || json.isTrue("mergesByField");
@@ -76,7 +87,10 @@ final class DraftJson {
                 .map(merged -> new UnfinishedMerge(
                         node(json, Names.THEIRS),
                         MergeProgress.parse(merged, json.require("conflicts", String.class), isByField)));
-        return new Draft(node(json, Names.BASE), bytes(json, "text"), merge, origin);
+        Draft.Encoding encoding = json.get("charset", String.class)
+                .map(name -> new Draft.Encoding(Charset.forName(name), json.isTrue("lacksCharacter")))
+                .orElse(Draft.Encoding.UTF_8);
+        return new Draft(node(json, Names.BASE), bytes(json, "text"), merge, origin, encoding);
     }
 
     /** The JSON field names for one version of the key: the draft's base, or a concurrent change. */

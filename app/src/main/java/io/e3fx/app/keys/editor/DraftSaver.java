@@ -74,7 +74,7 @@ final class DraftSaver {
     private void send(Attempt attempt, Input input) {
         TreePath key = attempt.key();
         Bytes draft = attempt.sent();
-        if (editor.isSavingBlocked(key)
+        if (editor.isInvalid(key)
                 || !(stateOf(key) instanceof EditState.Editing editing)
                 || !editing.draft().equals(draft)) {
             return;
@@ -175,7 +175,7 @@ final class DraftSaver {
             boolean isStillWanted = stateOf(key) instanceof EditState.Editing now
                     && now.base().equals(editing.base())
                     && lost.canRepeat(now);
-            if (merged.isEmpty() || !isStillWanted || editor.isSavingBlocked(key)) {
+            if (merged.isEmpty() || !isStillWanted || editor.isInvalid(key)) {
                 reportIfHidden(key);
                 return;
             }

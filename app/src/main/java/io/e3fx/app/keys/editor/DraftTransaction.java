@@ -1,6 +1,5 @@
 package io.e3fx.app.keys.editor;
 
-import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.editor.EditState.Input;
@@ -25,7 +24,6 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.WrittenKeys;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -88,18 +86,13 @@ public final class DraftTransaction {
 
     /** Validates the drafts in the background. */
     public Subscription preview(Consumer<List<Preview>> done) {
-        Map<TreePath, Charset> charsets = new HashMap<>();
-        keys().forEach(key -> charsets.put(key, editor.typing(key).charset()));
         return background.runInterruptibly(
-                () -> drafts.stream()
-                        .map(draft -> preview(draft, Objects.requireNonNull(charsets.get(draft.key()))))
-                        .toList(),
-                done);
+                () -> drafts.stream().map(DraftTransaction::preview).toList(), done);
     }
 
-    private static Preview preview(Draft draft, Charset charset) {
-        Bytes before = EncodedText.toUtf8(draft.base().value().orElse(Bytes.EMPTY), charset);
-        Bytes after = EncodedText.toUtf8(draft.text(), charset);
+    private static Preview preview(Draft draft) {
+        Bytes before = draft.readableBase();
+        Bytes after = draft.readableText();
         return new Preview(draft.key(), before, after, ValueWarning.of(before, after));
     }
 
@@ -123,7 +116,7 @@ public final class DraftTransaction {
         if (!(state instanceof EditState.Editing now) || !hasSameDiff(now, reviewed)) {
             return Optional.of(Obstacle.CHANGED);
         }
-        if (editor.typing(reviewed.key()).isInvalid()) {
+        if (editor.isInvalid(reviewed.key())) {
             return Optional.of(Obstacle.INVALID);
         }
         return switch (now.theirs()) {

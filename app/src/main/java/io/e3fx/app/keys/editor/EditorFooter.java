@@ -1,5 +1,7 @@
 package io.e3fx.app.keys.editor;
 
+import atlantafx.base.theme.Styles;
+import io.e3fx.app.format.LineEndings;
 import io.e3fx.app.format.ValueSize;
 import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.ui.Nodes;
@@ -7,18 +9,25 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import javafx.geometry.Pos;
+import javafx.geometry.Side;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the value's size, how many replacement characters (U+FFFD) it contains, and whether it is a draft. */
+/** Shows the value's size, its line endings, how many replacement characters (U+FFFD) it contains, and whether it is a draft. */
 final class EditorFooter extends HBox {
 
     private final Texts texts;
     private final Label size = Nodes.label("", "footer-text");
+    private final MenuButton lineEndings = new MenuButton();
     private final Label replaced = Nodes.label("", "tag", "draft");
     private final Label draft = Nodes.label("", "tag", "draft");
 
@@ -27,14 +36,39 @@ final class EditorFooter extends HBox {
 
     private Bytes latest = Bytes.EMPTY;
     private boolean isSizeHeld;
+    private LineEndings latestEndings = LineEndings.NONE;
     private Optional<KeyNode> draftBase = Optional.empty();
     private Set<TreePath> unstored = Set.of();
 
-    EditorFooter(Texts texts) {
+    EditorFooter(Texts texts, Consumer<LineEndings> changeLineEndings) {
         this.texts = texts;
         getStyleClass().add("pane-footer");
         setAlignment(Pos.CENTER_LEFT);
-        getChildren().addAll(size, replaced, Nodes.spacer(), draft);
+        lineEndings.setId("line-ending");
+        lineEndings.getStyleClass().addAll(Styles.SMALL, Styles.FLAT);
+        lineEndings.setMinWidth(USE_PREF_SIZE);
+        lineEndings.setPopupSide(Side.TOP);
+        lineEndings.setTooltip(new Tooltip(texts.get("editor.lineEnding")));
+        for (LineEndings ending : List.of(LineEndings.LF, LineEndings.CRLF)) {
+            MenuItem item = new MenuItem(texts.get("editor.lineEnding.use." + ending));
+            item.setOnAction(_ -> {
+                if (ending != latestEndings) {
+                    changeLineEndings.accept(ending);
+                }
+            });
+            lineEndings.getItems().add(item);
+        }
+        getChildren().addAll(size, lineEndings, replaced, Nodes.spacer(), draft);
+    }
+
+    void showLineEndings(LineEndings endings) {
+        latestEndings = endings;
+        if (isSizeHeld) {
+            return;
+        }
+        Nodes.show(lineEndings, endings != LineEndings.NONE);
+        lineEndings.setText(endings == LineEndings.MIXED ? texts.get("editor.lineEnding.MIXED") : endings.name());
+        lineEndings.setAccessibleText(texts.get("editor.lineEnding") + ": " + lineEndings.getText());
     }
 
     void show(EditState state, KeyNode node, Bytes value) {
@@ -65,11 +99,12 @@ final class EditorFooter extends HBox {
         });
     }
 
-    /** Keeps the displayed size while the value is not yet in the layout in which it is stored. */
+    /** Keeps the displayed size and line endings while the value is not yet in the layout in which it is stored. */
     void holdSize(boolean isHeld) {
         isSizeHeld = isHeld;
         if (!isHeld) {
             count(latest);
+            showLineEndings(latestEndings);
         }
     }
 
@@ -83,7 +118,7 @@ final class EditorFooter extends HBox {
         if (now.lineCount() != 1 || value.indexOf('\n', 0) < 0) {
             return counts;
         }
-        return texts.get(value.text().endsWith("\r\n") ? "editor.size.crlf" : "editor.size.newline", counts);
+        return texts.get("editor.size.newline", counts);
     }
 
     private void count(Bytes value) {

@@ -1,7 +1,6 @@
 package io.e3fx.app.keys.editor;
 
 import atlantafx.base.theme.Styles;
-import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.keys.editor.EditState.Theirs;
 import io.e3fx.app.keys.editor.EditorPages.Page;
 import io.e3fx.app.ui.Controls;
@@ -20,7 +19,6 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.icons.Icon;
-import java.nio.charset.Charset;
 import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.binding.BooleanExpression;
@@ -72,9 +70,9 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         banner = new EditorBanner(model, pages, own, values, failureMessages, this::focus);
         header = new EditorHeader(
                 model, pages, actions, texts, banner.pane().notice(), this::edit, this::save, this::focus);
-        footer = new EditorFooter(texts);
         getStyleClass().add("editor");
-        value = new ValuePane(texts.get("editor.value.accessible"), values);
+        value = new ValuePane(texts.get("editor.value.accessible"), values, model.charsets());
+        footer = new EditorFooter(texts, value::changeLineEndings);
         Button back = new Controls(texts, "compare").button("back", Icon.EDIT, this::back);
         comparison = new ComparisonView(values.background(), texts, back);
         merge = new MergeView(values.background(), texts, this::useMerged, this::back);
@@ -96,6 +94,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         model.setTypingFinisher(value::finishTyping);
         subscriptions.add(() -> model.setTypingFinisher(() -> {}));
         subscriptions.add(value.provisionalProperty().subscribe(footer::holdSize));
+        subscriptions.add(value.lineEndingsProperty().subscribe(footer::showLineEndings));
         subscriptions.add(model.unstoredDraftsProperty().subscribe(footer::setUnstored));
         subscriptions.add(value.valueProperty().subscribe(this::typed));
         subscriptions.add(value.invalidInputProperty().subscribe(model::setSavingBlocked));
@@ -370,8 +369,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     }
 
     private void compare(String heading, Bytes before, Bytes after) {
-        Charset charset = value.charsetProperty().getValue();
-        comparison.show(heading, EncodedText.toUtf8(before, charset), EncodedText.toUtf8(after, charset));
+        comparison.show(heading, value.toUtf8(before), value.toUtf8(after));
     }
 
     private Node merged(Page.Merging merging) {

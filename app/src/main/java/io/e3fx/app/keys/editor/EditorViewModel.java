@@ -8,6 +8,7 @@ import io.e3fx.app.keys.editor.EditState.Theirs.Removal;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.value.KeyCharsets;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyRange;
@@ -21,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,11 +65,10 @@ public final class EditorViewModel {
     /** The draft that was discarded last, until it is restored or the user edits its key again. */
     private Optional<Draft> discarded = Optional.empty();
 
-    /** How each draft was being typed when another key or a past revision replaced it in the view. */
-    private final Map<TreePath, Typing> leftTyping = new HashMap<>();
+    /** The drafts whose text could not be converted to a value when another key or a past revision replaced them. */
+    private final Set<TreePath> leftInvalid = new HashSet<>();
 
-    /** A draft's charset, and whether its text cannot be converted to a value. */
-    record Typing(Charset charset, boolean isInvalid) {}
+    private final KeyCharsets charsets = new KeyCharsets();
 
     /** Reviews and reports what the editor does. */
     public interface Listener {
@@ -155,6 +156,8 @@ public final class EditorViewModel {
             if (edited(key).draft().isPresent()) {
                 continue;
             }
+            Draft.Encoding encoding = draft.encoding();
+            charsets.restore(key, draft.text(), encoding.charset(), encoding.lacksCharacter());
             put(key, EditedKey.restored(draft));
             if (isShown(key)) {
                 reload();
@@ -185,7 +188,8 @@ public final class EditorViewModel {
                     && input instanceof Input.Read(KeyRow renamed)
                     && edited(from).state() instanceof EditState.Editing editing
                     && editing.base().value().equals(renamed.value())) {
-                restore(List.of(new Draft(renamed, editing.draft(), Optional.empty())));
+                Draft moved = new Draft(renamed, editing.draft(), Optional.empty());
+                restore(List.of(moved.with(encoding(from, editing.draft()))));
                 handle(from, new Input.Revert());
             }
             then.run();
@@ -204,11 +208,21 @@ public final class EditorViewModel {
 
     private void publishDrafts() {
         Map<TreePath, Draft> now = new HashMap<>();
-        keys.forEach((key, edited) -> edited.draft().ifPresent(draft -> now.put(key, draft)));
+        keys.forEach((key, edited) ->
+                edited.draft().ifPresent(draft -> now.put(key, draft.with(encoding(key, draft.text())))));
         drafts.set(Map.copyOf(now));
         if (!now.keySet().equals(draftKeys.get())) {
             draftKeys.set(Set.copyOf(now.keySet()));
         }
+    }
+
+    private Draft.Encoding encoding(TreePath key, Bytes draft) {
+        return new Draft.Encoding(charsets.selected(key), charsets.lacksCharacter(key, draft));
+    }
+
+    /** The charsets of the keys, which the view selects and the drafts record. */
+    KeyCharsets charsets() {
+        return charsets;
     }
 
     /** The key's unfinished merge, if any. */
@@ -244,14 +258,22 @@ public final class EditorViewModel {
 
     private void leaveShown() {
         finishTyping();
-        state.get().path().ifPresent(key -> leftTyping.put(key, typing(key)));
-        leftTyping.keySet().retainAll(draftKeys());
+        state.get().path().filter(this::isShown).ifPresent(key -> {
+            leftInvalid.remove(key);
+            if (isSavingBlocked) {
+                leftInvalid.add(key);
+            }
+        });
+        leftInvalid.retainAll(draftKeys());
     }
 
-    Typing typing(TreePath key) {
-        return isShown(key)
-                ? new Typing(charset, isSavingBlocked)
-                : leftTyping.getOrDefault(key, new Typing(StandardCharsets.UTF_8, false));
+    /** Whether the text of the key's draft, shown or not, cannot be converted to a value. */
+    boolean isInvalid(TreePath key) {
+        Draft draft = drafts.get().get(key);
+        if (draft != null && draft.encoding().lacksCharacter()) {
+            return true;
+        }
+        return isShown(key) ? isSavingBlocked : leftInvalid.contains(key);
     }
 
     private void show(Optional<TreePath> key) {
@@ -395,13 +417,10 @@ public final class EditorViewModel {
         isSavingBlocked = isBlocked;
     }
 
-    boolean isSavingBlocked(TreePath key) {
-        return isSavingBlocked && isShown(key);
-    }
-
     /** Sets the charset in which the displayed value is edited. */
     void setCharset(Charset shown) {
         charset = shown;
+        publishDrafts();
     }
 
     /** Saves the draft if the key has not changed since it was read. */
@@ -431,7 +450,8 @@ public final class EditorViewModel {
     /** Does nothing if a save is already in flight. */
     private void write(Input input, DraftSaver.Review review) {
         finishTyping();
-        if (!isSavingBlocked && state.get() instanceof EditState.Editing editing) {
+        if (state.get() instanceof EditState.Editing editing
+                && !isInvalid(editing.base().path())) {
             saver.save(editing, input, charset, review);
         }
     }

@@ -19,6 +19,7 @@ import java.util.Optional;
  *
  * @param pattern the pattern for names or values; absent to match any
  * @param glob matches names in addition to the pattern, which takes a star literally
+ * @param path matches the names of all keys below it, in addition to the pattern
  * @param place whether names, values or both are searched
  * @param separator the path separator in keys
  * @param filter additional criteria
@@ -27,10 +28,19 @@ import java.util.Optional;
 record Query(
         Optional<TimedPattern> pattern,
         Optional<Glob> glob,
+        Optional<TypedPath> path,
         Place place,
         char separator,
         Filter filter,
         EncryptionKeys encryption) {
+
+    /**
+     * A path that was typed together with a filter. Its directory cannot stand for the keys below it, because a filter
+     * applies to keys. Immutable.
+     *
+     * @param isAnchored whether a name must start with it. Otherwise, the pattern may match any part of the name
+     */
+    record TypedPath(Bytes text, boolean isAnchored) {}
 
     /** The parts of a key that the pattern is matched against. */
     enum Place {
@@ -76,11 +86,12 @@ record Query(
         return wantsTtl() || filter.minBytes() > 0 || (pattern.isPresent() && place != Place.NAMES);
     }
 
-    /** Returns this query with a glob that may start at any segment of a name. */
+    /** Returns this query with a glob or a path that may start at any segment of a name. */
     Query unanchored() {
         return new Query(
                 pattern,
                 glob.map(old -> new Glob(old.text(), separator, old.caseRule(), /* isAnchored= */ false)),
+                path.map(old -> new TypedPath(old.text(), /* isAnchored= */ false)),
                 place,
                 separator,
                 filter,
@@ -88,12 +99,19 @@ record Query(
     }
 
     Query decryptingWith(EncryptionKeys keys) {
-        return new Query(pattern, glob, place, separator, filter, keys);
+        return new Query(pattern, glob, path, place, separator, filter, keys);
     }
 
     /** Returns the prefix of every key that can match; empty if any key can. */
     Bytes prefix() {
-        return Bytes.of(glob.filter(_ -> place == Place.NAMES).map(Glob::prefix).orElse(""));
+        if (place != Place.NAMES) {
+            return Bytes.EMPTY;
+        }
+        return anchoredPath().orElseGet(() -> Bytes.of(glob.map(Glob::prefix).orElse("")));
+    }
+
+    private Optional<Bytes> anchoredPath() {
+        return path.filter(TypedPath::isAnchored).map(TypedPath::text);
     }
 
     /** Whether the pattern should be matched against the node's value, but that is encrypted and cannot be opened. */
@@ -161,6 +179,9 @@ record Query(
      * every key below a matching directory would match too.
      */
     private boolean isInName(KeyNode node) {
+        if (anchoredPath().filter(node.path().bytes()::startsWith).isPresent()) {
+            return true;
+        }
         String name = node.path().bytes().text();
         if (glob.isPresent() && glob.get().matches(name, node instanceof DirectoryNode)) {
             return true;
@@ -174,7 +195,8 @@ record Query(
         if (!pattern.orElseThrow().mayMatch(name)) {
             return false;
         }
-        int last = name.lastIndexOf(separator, name.length() - 2) + 1;
+        boolean mayEndAnywhere = path.isPresent() && anchoredPath().isEmpty();
+        int last = mayEndAnywhere ? 0 : name.lastIndexOf(separator, name.length() - 2) + 1;
         return pattern.get()
                 .withMatcher(name, matcher -> {
                     while (matcher.find()) {

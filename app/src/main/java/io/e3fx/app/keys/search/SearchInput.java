@@ -66,7 +66,7 @@ record SearchInput(
 
     /** Whether there is nothing to search for. */
     boolean isEmpty() {
-        return text.isEmpty() && choices.equals(Choices.ANY);
+        return text.isEmpty() && !hasFilter();
     }
 
     /** Whether the text starts with the separator or a quote, and so must match from the start of a key. */
@@ -79,13 +79,35 @@ record SearchInput(
         return kind == TimedPattern.Kind.WORDS && text.contains("*") && !text.startsWith("\"");
     }
 
+    private boolean isPath(char separator) {
+        if (kind != TimedPattern.Kind.WORDS || isGlob()) {
+            return false;
+        }
+        return text.indexOf(separator) >= 0 || isAbsolute(separator);
+    }
+
+    private boolean hasFilter() {
+        return !choices.equals(Choices.ANY);
+    }
+
+    /** Whether nothing but a key's name decides whether it matches. */
+    boolean isOnlyByName() {
+        return place == Query.Place.NAMES && !hasFilter();
+    }
+
+    private Optional<Query.TypedPath> filteredPath(char separator) {
+        if (!isPath(separator) || !hasFilter()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Query.TypedPath(Bytes.parse(text), isAbsolute(separator)));
+    }
+
     /**
      * Returns the key prefix to look up, if the search needs nothing more than a prefix lookup. That requires the
      * search text to be a path inside the searched directory, and no option to need a scan.
      */
     Optional<Bytes> prefix(char separator) {
-        boolean isPlain = kind == TimedPattern.Kind.WORDS && place == Query.Place.NAMES && choices.equals(Choices.ANY);
-        if (!isPlain || isGlob() || (text.indexOf(separator) < 0 && !isAbsolute(separator))) {
+        if (!isPath(separator) || !isOnlyByName()) {
             return Optional.empty();
         }
         Bytes typed = Bytes.parse(text);
@@ -104,6 +126,7 @@ record SearchInput(
         return new Query(
                 text.isEmpty() ? Optional.empty() : Optional.of(TimedPattern.of(text, caseRule, kind)),
                 isGlob() ? Optional.of(new Glob(text, separator, caseRule, isAbsolute(separator))) : Optional.empty(),
+                filteredPath(separator),
                 place,
                 separator,
                 new Query.Filter(

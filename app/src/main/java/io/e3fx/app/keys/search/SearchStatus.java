@@ -109,6 +109,31 @@ final class SearchStatus extends VBox {
         return Nodes.shownWhen(link, model.resultsProperty().map(isOffered::test));
     }
 
+    /** A directory is a result, but no key, so it is counted apart. */
+    private String counted(Results now) {
+        int count = now.hits().size();
+        long directoryCount = now.hits().stream().filter(Hit::isDirectory).count();
+        if (now.isByPrefix()) {
+            return page.text("search.prefixed", count, kinds(count - directoryCount, directoryCount));
+        }
+        String matches = page.text("search.matches", count);
+        if (count == 0 && form.input().isOnlyByName()) {
+            matches = page.text("search.noNames");
+        } else if (directoryCount > 0) {
+            matches = page.text("search.matchesOf", matches, kinds(count - directoryCount, directoryCount));
+        }
+        return page.text("search.counted", matches, now.scannedKeys());
+    }
+
+    private String kinds(long keyCount, long directoryCount) {
+        String keys = page.text("search.keys", keyCount);
+        if (directoryCount == 0) {
+            return keys;
+        }
+        String directories = page.text("search.directories", directoryCount);
+        return keyCount == 0 ? directories : page.text("search.both", keys, directories);
+    }
+
     private String text(Results now) {
         int count = now.hits().size();
         String partial = count == 0 ? "" : " " + page.text("search.partial", count);
@@ -122,8 +147,7 @@ final class SearchStatus extends VBox {
             case State.Failed(var failure) ->
                 page.text("search.failed", page.context().failureMessages().apply(failure)) + partial;
             case State.Ended(End.Done(int denied)) when denied > 0 -> page.text("search.denied", denied, count);
-            case State.Ended(End.Done _) ->
-                page.text(now.isByPrefix() ? "search.prefixed" : "search.counted", count, now.scannedKeys());
+            case State.Ended(End.Done _) -> counted(now);
             case State.Ended(End.FirstPage _) -> page.text("search.firstPage", now.scannedKeys());
             case State.Ended(End.Full _) -> page.text("search.full", count);
             case State.Ended(End.TooSlow(TreePath key)) -> page.text("search.tooSlow", key.toString()) + partial;

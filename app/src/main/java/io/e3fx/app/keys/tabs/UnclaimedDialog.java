@@ -9,7 +9,6 @@ import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ChangeText;
-import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.HashSet;
@@ -59,7 +58,7 @@ final class UnclaimedDialog extends RequestDialog {
     }
 
     private Row row(Draft draft) {
-        return new Row(draft, ChangeText.between(draft.base().value().orElse(Bytes.EMPTY), draft.text(), texts));
+        return new Row(draft, ChangeText.between(draft.readableBase(), draft.readableText(), texts));
     }
 
     private void showRows(List<Row> rows) {

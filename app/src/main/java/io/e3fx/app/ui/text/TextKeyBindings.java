@@ -277,11 +277,12 @@ public final class TextKeyBindings {
         }
     }
 
-    /** Replaces the selection with the clipboard's text, converted to the buffer's line endings if it has any. */
+    /** Replaces the selection with the clipboard's text, converted to the buffer's line endings if any line of it stays. */
     private void paste() {
         String pasted = ClipboardText.read();
         if (!pasted.isEmpty()) {
-            boolean hasLines = buffer.text().contains("\n");
+            boolean replacesAll = state().to() - state().from() == buffer.text().length();
+            boolean hasLines = !replacesAll && buffer.text().contains("\n");
             replaceSelection(hasLines ? pasted.replace("\r\n", "\n").replace("\n", buffer.lineEnd()) : pasted);
         }
     }

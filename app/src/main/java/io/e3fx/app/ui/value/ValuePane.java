@@ -1,6 +1,8 @@
 package io.e3fx.app.ui.value;
 
+import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.EncodedText;
+import io.e3fx.app.format.LineEndings;
 import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
@@ -37,8 +39,13 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
 
     /** Creates an empty, read-only pane. */
     public ValuePane(String accessibleName, ValueContext context) {
+        this(accessibleName, context, new KeyCharsets());
+    }
+
+    /** Creates an empty, read-only pane that reads and updates the given charsets. */
+    public ValuePane(String accessibleName, ValueContext context, KeyCharsets charsets) {
         Texts texts = context.texts();
-        model = new ValueViewModel(context);
+        model = new ValueViewModel(context, charsets);
         view = new TextView(model.buffer(), Colours.PSEUDO_CLASSES, TextNames.of(accessibleName, texts::get));
         view.setId("value");
         view.keys().setFormat(() -> model.stateProperty().get().format());
@@ -102,6 +109,30 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     /** The charset in which the value is read and edited. */
     public ObservableValue<Charset> charsetProperty() {
         return model.contentProperty().map(EncodedText::charset);
+    }
+
+    /** Converts a version of the shown value from its charset to UTF-8. */
+    public Bytes toUtf8(Bytes version) {
+        EncodedText shown = model.contentProperty().get();
+        if (shown.missingAt().isPresent() && version.equals(shown.bytes())) {
+            return version;
+        }
+        return EncodedText.toUtf8(version, shown.charset());
+    }
+
+    /** The line endings of the value; none if it is not text. */
+    public ObservableValue<LineEndings> lineEndingsProperty() {
+        return model.contentProperty()
+                .map(value -> value.kind() == ByteKind.TEXT ? LineEndings.of(value.text()) : LineEndings.NONE);
+    }
+
+    /** Gives every line this ending, and starts editing if the value is only shown. */
+    public void changeLineEndings(LineEndings wanted) {
+        model.showEditableText();
+        if (view.requestEditing()) {
+            model.changeLineEndings(wanted);
+        }
+        focus();
     }
 
     /** The charset that the user has selected for any key in this pane, or else UTF-8. */

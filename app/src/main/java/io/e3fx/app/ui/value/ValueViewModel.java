@@ -4,6 +4,7 @@ import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.HexDump;
 import io.e3fx.app.format.JsonEscapes;
+import io.e3fx.app.format.LineEndings;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.text.Spans;
 import io.e3fx.app.ui.text.TextBuffer;
@@ -37,7 +38,7 @@ final class ValueViewModel implements AutoCloseable {
 
     private final ValueChoices choices;
     private final TextBuffer buffer = new TextBuffer();
-    private final KeyCharsets charsets = new KeyCharsets();
+    private final KeyCharsets charsets;
     private final ReadOnlyObjectWrapper<EncodedText> content = new ReadOnlyObjectWrapper<>(EncodedText.of(Bytes.EMPTY));
     private final ReadOnlyObjectWrapper<Bytes> value = new ReadOnlyObjectWrapper<>(Bytes.EMPTY);
     private final ReadOnlyObjectWrapper<ValueState> state = new ReadOnlyObjectWrapper<>(ValueState.initial());
@@ -70,7 +71,8 @@ final class ValueViewModel implements AutoCloseable {
     private boolean isShowing;
     private boolean mayType;
 
-    ValueViewModel(ValueContext context) {
+    ValueViewModel(ValueContext context, KeyCharsets charsets) {
+        this.charsets = charsets;
         choices = context.choices();
         analysing = new Latest(context.background());
         converting = new Latest(context.background());
@@ -436,6 +438,19 @@ final class ValueViewModel implements AutoCloseable {
                 case Conversion.Rejected rejected -> fail(rejected.failure());
             }
         });
+    }
+
+    /** Gives every line this ending, as one undoable edit. Does nothing unless the value is edited as text. */
+    void changeLineEndings(LineEndings wanted) {
+        finishPending();
+        if (!state.get().isEditable() || !state.get().display().isText()) {
+            return;
+        }
+        if (state.get().display() == Display.EXPANDED) {
+            // The lines on the screen are not the stored ones.
+            switchToOwnText(false);
+        }
+        buffer.change(wanted.applyTo(buffer.text()));
     }
 
     /** The new layout is stored as it is shown. Escapes that were readable stay so. */

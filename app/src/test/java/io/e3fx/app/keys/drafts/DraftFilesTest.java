@@ -57,7 +57,13 @@ class DraftFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"format-1/all-fields/drafts, 1", "format-2/drafts, 9", "format-3/drafts, 1", "release-1.6.0/drafts, 2"})
+    @CsvSource({
+        "format-1/all-fields/drafts, 1",
+        "format-2/drafts, 9",
+        "format-3/drafts, 1",
+        "format-4/drafts, 2",
+        "release-1.6.0/drafts, 2"
+    })
     void loadsAndResavesDraftsOfEachFormatWithoutLoss(
             String recording, int count, @TempDir Path recorded, @TempDir Path saved) throws Exception {
         RecordedFiles.copy(recording, recorded);
@@ -75,7 +81,8 @@ class DraftFilesTest {
             Map<String, Object> expected =
                     new HashMap<>(JsonObject.parse(Files.readString(original)).fields());
             expected.remove("version");
-            String written = Files.readString(saved.resolve(original.getFileName()));
+            Path folder = expected.containsKey("connection") ? saved.resolve("connections") : saved;
+            String written = Files.readString(folder.resolve(original.getFileName()));
             assertThat(JsonObject.parse(written).fields()).containsAllEntriesOf(expected);
         }
     }

@@ -108,6 +108,30 @@ class SearchViewModelTest {
         assertThat(found()).containsExactly("/a/b/c/deep");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void pathWithAFilterFindsTheKeysAtAnyDepthBelowIt(ApiVersion api) {
+        use(api);
+        List.of("/shop/a", "/shop/deep/b", "/shopping", "/old/shop/c").forEach(key -> keys.put(key, "x".repeat(2_000)));
+        keys.put("/shop/small", "x");
+
+        assertThat(findLarge("/shop/", Place.NAMES)).containsExactly("/shop/a", "/shop/deep/b");
+        assertThat(model.resultsProperty().get().scannedKeys()).isEqualTo(3);
+        assertThat(findLarge("/sho", Place.NAMES)).containsExactlyInAnyOrder("/shop/a", "/shop/deep/b", "/shopping");
+        assertThat(findLarge("\"/shop/deep/\"", Place.NAMES)).containsExactly("/shop/deep/b");
+        assertThat(findLarge("/shop/", Place.NAMES_AND_VALUES)).containsExactly("/shop/a", "/shop/deep/b");
+        assertThat(findLarge("shop/", Place.NAMES)).containsExactly("/old/shop/c", "/shop/a", "/shop/deep/b");
+        assertThat(findLarge("/missing/", Place.NAMES)).isEmpty();
+        assertThat(hasEnded()).isTrue();
+    }
+
+    private List<String> findLarge(String path, Place place) {
+        Choices large = new Choices(SearchInput.Lifetime.ANY, SearchInput.Size.KIB_1, SearchInput.Change.ANY);
+        search(new SearchInput(TreePath.ROOT, path, Case.IGNORED, Kind.WORDS, place, large));
+        deliverHits();
+        return found();
+    }
+
     private void search(SearchInput input) {
         model.search(input, Trigger.REQUEST);
     }

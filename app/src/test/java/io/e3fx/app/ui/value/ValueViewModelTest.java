@@ -30,7 +30,7 @@ class ValueViewModelTest {
             Texts.load(),
             new Background(work::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run)),
             new ValueChoices());
-    private final ValueViewModel model = new ValueViewModel(context);
+    private final ValueViewModel model = new ValueViewModel(context, new KeyCharsets());
 
     private void settle() {
         while (!work.isEmpty()) {

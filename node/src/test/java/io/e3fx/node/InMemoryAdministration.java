@@ -57,4 +57,9 @@ public final class InMemoryAdministration implements Administration {
         return failure.<CompletableFuture<Snapshot>>map(CompletableFuture::failedFuture)
                 .orElseGet(() -> CompletableFuture.completedFuture(SNAPSHOT));
     }
+
+    @Override
+    public CompletableFuture<Snapshot> reclaimDisk() {
+        return takeSnapshot();
+    }
 }

@@ -19,6 +19,7 @@ import io.e3fx.node.machine.State;
 import io.e3fx.node.machine.StateListener;
 import io.e3fx.node.v3.V3Request;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -279,6 +280,12 @@ final class ReplicatedLog implements Consensus {
         @Override
         public CompletableFuture<Administration.Snapshot> takeSnapshot() {
             return CompletableFuture.failedFuture(new IOException("this member has no disk"));
+        }
+
+        @Override
+        public CompletableFuture<Administration.Snapshot> reclaimDisk() {
+            return CompletableFuture.completedFuture(
+                    new Administration.Snapshot(applied().raftIndex(), Path.of("no-disk")));
         }
 
         @Override

@@ -28,6 +28,12 @@ public interface Administration {
     CompletableFuture<Snapshot> takeSnapshot();
 
     /**
+     * Like {@link #takeSnapshot}, but also deletes the older snapshots and the log before the new one. A follower that
+     * lacks those entries is sent the snapshot instead.
+     */
+    CompletableFuture<Snapshot> reclaimDisk();
+
+    /**
      * A snapshot on disk.
      *
      * @param raftIndex the index of the last included entry

@@ -87,6 +87,11 @@ final class RaftAdministration implements Administration {
     }
 
     @Override
+    public CompletableFuture<Snapshot> reclaimDisk() {
+        return parts.machine().reclaimDisk(consensus.division().getRaftLog());
+    }
+
+    @Override
     public CompletableFuture<Leadership> makeLeader(MemberId member) {
         long deadline = System.nanoTime() + parts.timing().requestTimeout().toNanos();
         CompletableFuture<Leadership> result = new CompletableFuture<>();

@@ -11,6 +11,7 @@ import io.e3fx.node.machine.NotPossibleException;
 import io.e3fx.node.machine.State;
 import io.e3fx.node.machine.StateListener;
 import io.e3fx.node.raft.log.AppliedIndexFile;
+import io.e3fx.node.raft.log.LogPurge;
 import io.e3fx.node.raft.log.SnapshotFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -63,6 +65,9 @@ final class ReplicatedState extends BaseStateMachine {
 
     private final AppliedWaits waits = new AppliedWaits();
     private final LogThread logThread = new LogThread();
+
+    /** Keeps {@link #reclaimDisk} from purging the log while a leader's snapshot replaces it. */
+    private final Object installation = new Object();
 
     private volatile Applied applied;
 
@@ -141,9 +146,11 @@ final class ReplicatedState extends BaseStateMachine {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot fsync the leader's snapshot", e);
         }
-        if (getLifeCycleState() != LifeCycle.State.PAUSED) {
-            getLifeCycle().transition(LifeCycle.State.PAUSING);
-            getLifeCycle().transition(LifeCycle.State.PAUSED);
+        synchronized (installation) {
+            if (getLifeCycleState() != LifeCycle.State.PAUSED) {
+                getLifeCycle().transition(LifeCycle.State.PAUSING);
+                getLifeCycle().transition(LifeCycle.State.PAUSED);
+            }
         }
     }
 
@@ -302,12 +309,35 @@ final class ReplicatedState extends BaseStateMachine {
      * time it calls {@link #takeSnapshot()}.
      */
     CompletableFuture<Administration.Snapshot> snapshotNow() {
+        return onSnapshotWriter(this::write);
+    }
+
+    /** Implements {@link Administration#reclaimDisk}. Deletes only what a durable snapshot replaces. */
+    CompletableFuture<Administration.Snapshot> reclaimDisk(RaftLog raftLog) {
+        return onSnapshotWriter(() -> {
+            // On a nearly full disk, this makes space for the new snapshot.
+            snapshots.deleteOlder();
+            Administration.Snapshot written = write();
+            synchronized (installation) {
+                boolean isInstalling = getLifeCycleState() != LifeCycle.State.RUNNING;
+                if (isInstalling || snapshots.newestEntry().getIndex() != written.raftIndex()) {
+                    throw new IOException("a snapshot from the leader is replacing this member's files");
+                }
+                snapshots.deleteOlder();
+                LogPurge.before(written.raftIndex(), raftLog);
+            }
+            log.info("deleted the snapshots and the log before raftIndex={}", written.raftIndex());
+            return written;
+        });
+    }
+
+    private CompletableFuture<Administration.Snapshot> onSnapshotWriter(Callable<Administration.Snapshot> task) {
         CompletableFuture<Administration.Snapshot> result = new CompletableFuture<>();
         try {
             snapshotWriter.execute(() -> {
                 try {
-                    result.complete(write());
-                } catch (IOException e) {
+                    result.complete(task.call());
+                } catch (Exception e) {
                     result.completeExceptionally(e);
                 }
             });

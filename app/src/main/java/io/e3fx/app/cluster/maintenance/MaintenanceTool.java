@@ -97,6 +97,7 @@ public final class MaintenanceTool {
         model = new MaintenanceViewModel(
                 maintenance,
                 members.clusterProperty()::get,
+                page.cluster().localCluster(),
                 context.background(),
                 members.advice(context.texts()),
                 context.failureMessages());

@@ -91,6 +91,7 @@ final class MaintenanceViewModel {
 
     private final ClusterMaintenance maintenance;
     private final Supplier<ObservedCluster> cluster;
+    private final Optional<KnownCluster> localCluster;
     private final Background background;
     private final Texts texts;
     private final FailureMessages failureMessages;
@@ -101,6 +102,9 @@ final class MaintenanceViewModel {
     /** The members that the running or last operation has defragmented. */
     private final List<Defragmented> defragmented = new CopyOnWriteArrayList<>();
 
+    /** How the running or last operation has changed the size of a local cluster's files; empty if unknown. */
+    private volatile String diskChange = "";
+
     private volatile boolean isCompacted;
     private volatile boolean isCancelled;
     private List<Alarm> knownAlarms = List.of();
@@ -110,11 +114,13 @@ final class MaintenanceViewModel {
     MaintenanceViewModel(
             ClusterMaintenance maintenance,
             Supplier<ObservedCluster> cluster,
+            Optional<KnownCluster> localCluster,
             Background background,
             Texts texts,
             FailureMessages failureMessages) {
         this.maintenance = maintenance;
         this.cluster = cluster;
+        this.localCluster = localCluster;
         this.background = background;
         this.texts = texts;
         this.failureMessages = failureMessages;
@@ -229,7 +235,7 @@ final class MaintenanceViewModel {
         start(
                 Action.RECLAIM,
                 upTo(revision),
-                (members, monitor) -> maintenance.reclaim(members, revision, defragmented, monitor),
+                measuringDisk((members, monitor) -> maintenance.reclaim(members, revision, defragmented, monitor)),
                 () -> isCompacted ? texts.get("maintenance.RECLAIM.done", Texts.number(revision), sizes(" ")) : "");
     }
 
@@ -242,7 +248,7 @@ final class MaintenanceViewModel {
         start(
                 Action.DEFRAGMENT,
                 members().ready().stream().map(ObservedMember::name).collect(Collectors.joining(", ")),
-                (members, monitor) -> maintenance.defragment(members, defragmented, monitor),
+                measuringDisk((members, monitor) -> maintenance.defragment(members, defragmented, monitor)),
                 () -> sizes("   "));
     }
 
@@ -252,8 +258,21 @@ final class MaintenanceViewModel {
                 member.name(),
                 texts.get("maintenance.defragmentMember.title", member.name()),
                 List.of(),
-                (members, monitor) -> maintenance.defragmentMember(members, member, defragmented, monitor),
-                () -> sizes(""));
+                measuringDisk((members, monitor) -> maintenance.defragmentMember(members, member, defragmented, monitor)),
+                () -> sizes(" "));
+    }
+
+    /** The database size of an e3fx member is that of its keys in memory, and says little about its files. */
+    private Operation measuringDisk(Operation work) {
+        if (localCluster.isEmpty()) {
+            return work;
+        }
+        return (members, monitor) -> {
+            String before = Sizes.text(localCluster.get().sizeBytes());
+            Outcome result = work.run(members, monitor);
+            diskChange = texts.get("maintenance.DEFRAGMENT.disk", before, Sizes.text(localCluster.get().sizeBytes()));
+            return result;
+        };
     }
 
     /** Saves the database in a file. {@code omitsV2Keys} is called in the background, for the result. */
@@ -378,6 +397,7 @@ final class MaintenanceViewModel {
         this.title = title;
         ObservedCluster members = cluster.get();
         defragmented.clear();
+        diskChange = "";
         isCompacted = false;
         isCancelled = false;
         reportsDisarming = false;
@@ -484,13 +504,14 @@ final class MaintenanceViewModel {
     }
 
     private String sizes(String separator) {
-        return defragmented.stream()
+        String databases = defragmented.stream()
                 .map(member -> texts.get(
                         "maintenance.DEFRAGMENT.done",
                         member.member(),
                         Sizes.text(member.bytesBefore()),
                         Sizes.text(member.bytesAfter())))
                 .collect(Collectors.joining(separator));
+        return diskChange.isEmpty() ? databases : databases + separator + diskChange;
     }
 
     /** Forwards progress to the FX thread. */

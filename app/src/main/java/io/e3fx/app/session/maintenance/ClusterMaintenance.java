@@ -84,7 +84,7 @@ public final class ClusterMaintenance {
         record Disarmed(boolean isQuotaKnown) implements Outcome {}
     }
 
-    /** The size of a member's database before and after defragmentation. */
+    /** The size of a member's database before the operation, and after its defragmentation. */
     public record Defragmented(String member, long bytesBefore, long bytesAfter) {}
 
     /** Looks up the members' space quotas, because the Status response includes the quota only since etcd 3.6. */
@@ -177,7 +177,8 @@ public final class ClusterMaintenance {
                 }
                 ObservedMember member = members.get(i);
                 monitor.onProgress(member.name(), (double) i / members.size());
-                done.add(SpaceReclaim.defragment(maintenance, member));
+                long bytesBefore = maintenance.status(member.target()).bytes();
+                done.add(SpaceReclaim.defragment(maintenance, member, bytesBefore));
             }
             return new Outcome.Done();
         });

@@ -12,6 +12,7 @@ import io.e3fx.client.members.MaintenanceMembers;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.launcher.health.MemberQuotas;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,11 +35,16 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
         // afterwards.
         maintenance.requireRoot();
         List<ObservedMember> voters = members.ready();
+        // Measure all members first: an e3fx member's database already shrinks with the compaction.
+        List<Long> bytesBefore = new ArrayList<>();
+        for (ObservedMember voter : voters) {
+            bytesBefore.add(maintenance.status(voter.target()).bytes());
+        }
         for (int i = 0; i < voters.size() && !monitor.isCancelled(); i++) {
             monitor.onProgress(voters.get(i).name(), (double) i / voters.size());
             compact(voters.get(i), revision);
             monitor.onCompacted();
-            done.add(defragment(maintenance, voters.get(i)));
+            done.add(defragment(maintenance, voters.get(i), bytesBefore.get(i)));
         }
         return monitor.isCancelled()
                 ? new ClusterMaintenance.Outcome.Cancelled()
@@ -49,12 +55,11 @@ record SpaceReclaim(Maintenance maintenance, Quotas quotas, Monitor monitor) {
                         .toList());
     }
 
-    static Defragmented defragment(Maintenance maintenance, ObservedMember member)
+    static Defragmented defragment(Maintenance maintenance, ObservedMember member, long bytesBefore)
             throws EtcdException, InterruptedException {
-        long before = maintenance.status(member.target()).bytes();
         maintenance.defragment(member.target());
         return new Defragmented(
-                member.name(), before, maintenance.status(member.target()).bytes());
+                member.name(), bytesBefore, maintenance.status(member.target()).bytes());
     }
 
     /**

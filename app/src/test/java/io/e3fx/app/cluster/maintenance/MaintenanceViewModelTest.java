@@ -140,6 +140,7 @@ class MaintenanceViewModelTest {
             model = new MaintenanceViewModel(
                     new ClusterMaintenance(members, members),
                     () -> cluster,
+                    Optional.empty(),
                     background,
                     texts,
                     new FailureMessages(texts));

@@ -101,12 +101,22 @@ final class MaintenanceService {
     }
 
     /**
-     * Handles a Defragment request. Unlike etcd, this store frees the memory of compacted versions automatically, so
-     * the request only waits until that has happened.
+     * Handles a Defragment request. The store frees the memory of compacted versions automatically, but the log and
+     * the snapshots still have them. So the request waits for the store, and then replaces those files.
      */
     private void defragment(Call call, DefragmentRequest request, Responder<DefragmentResponse> responder) {
-        asClusterRoot(
-                call, responder, () -> context.afterSweep(responder).send(DefragmentResponse.getDefaultInstance()));
+        asClusterRoot(call, responder, () -> context.whenReady(responder, context::sweep, _ -> reclaimDisk(responder)));
+    }
+
+    private void reclaimDisk(Responder<DefragmentResponse> responder) {
+        var _ = context.member().administration().reclaimDisk().whenComplete((_, failure) -> {
+            if (failure == null) {
+                responder.send(DefragmentResponse.getDefaultInstance());
+            } else {
+                responder.reject(new CallStatus(
+                        StatusCode.UNKNOWN, "etcdserver: defragmentation failed: " + failure.getMessage()));
+            }
+        });
     }
 
     private ResponseStream<SnapshotResponse> snapshot(Call call) {

@@ -268,7 +268,8 @@ record ServiceContext(ServedMember member, Readiness storeReadiness, Callers cal
         };
     }
 
-    private CompletableFuture<Applied> sweep() {
+    /** Yields a state without compacted history. */
+    CompletableFuture<Applied> sweep() {
         return commitBarrier()
                 .thenCompose(applied -> applied.state().v3().keyspace().needsSweep()
                         ? sweep()

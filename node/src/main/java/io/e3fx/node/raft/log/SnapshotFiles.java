@@ -117,13 +117,22 @@ public final class SnapshotFiles implements StateMachineStorage {
         Path temporary = unfinished.resolve(name);
         Path target = folder.resolve(name);
         AtomicFile.write(temporary, target, out -> AppliedCodec.write(applied, out));
-        for (Found old : listSnapshots(folder).stream().skip(retained).toList()) {
-            Files.deleteIfExists(old.path());
-        }
+        deleteAllButNewest(retained);
         if (before != null) {
             cachedLatest.compareAndSet(before, newest().map(Found::info));
         }
         return target;
+    }
+
+    /** Deletes the snapshots before the newest, which is the only one that a member reads. */
+    public synchronized void deleteOlder() throws IOException {
+        deleteAllButNewest(1);
+    }
+
+    private void deleteAllButNewest(int count) throws IOException {
+        for (Found old : listSnapshots(folder).stream().skip(count).toList()) {
+            Files.deleteIfExists(old.path());
+        }
     }
 
     /** Syncs a snapshot from the leader. Must be called after it is fully received and before it is installed. */

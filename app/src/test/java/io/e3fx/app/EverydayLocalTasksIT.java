@@ -3,6 +3,7 @@ package io.e3fx.app;
 import static io.e3fx.app.ProcessDriver.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.cluster.maintenance.MaintenanceTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
@@ -118,6 +119,7 @@ class EverydayLocalTasksIT {
         driver.click("Reset to this snapshot…");
         confirmRestart();
         assertThat(driver.get(key)).contains("before");
+        assertThat(driver.get(key + "?wait=true&waitIndex=1")).contains("the requested history has been cleared");
         driver.requireLive(ApiVersion.V2);
         assertThat(new LastSnapshot(known()).find()).contains(saved);
 
@@ -134,6 +136,30 @@ class EverydayLocalTasksIT {
         assertThat(driver.get(key)).contains("before");
         confirmRestart();
         assertThat(driver.get(key)).contains("Key not found");
+    }
+
+    @Test
+    void shrinksAClusterThatIsFullOfHistoryAndKeepsItsKeys() {
+        createCluster();
+        String v3 = known().endpoints().getFirst() + "/v3/kv/";
+        String value = "QUFB".repeat(1 << 17);
+        for (int i = 0; i < 32; i++) {
+            driver.post(v3 + "put", "{\"key\":\"YQ==\",\"value\":\"" + value + "\"}");
+        }
+        driver.put(greeting("default"), "kept");
+        assertThat(known().sizeBytes()).isGreaterThan(12 << 20);
+        driver.open("overview");
+        driver.await("the status after the writes", () -> driver.showsPartly("12 MiB"));
+
+        driver.choose(MaintenanceTool.RECLAIM);
+        confirm();
+
+        driver.await(
+                "the result",
+                () -> driver.showsPartly("etcd1: 12 MiB → 385 KiB. The cluster’s files on disk: 12 MiB → "));
+        assertThat(known().sizeBytes()).isLessThan(2 << 20);
+        assertThat(driver.post(v3 + "range", "{\"key\":\"YQ==\"}")).contains(value);
+        assertThat(driver.get(greeting("default"))).contains("kept");
     }
 
     @Test

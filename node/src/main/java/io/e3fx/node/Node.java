@@ -1,5 +1,6 @@
 package io.e3fx.node;
 
+import io.e3fx.files.Revisions;
 import io.e3fx.node.api.admin.AdminEndpoint;
 import io.e3fx.node.api.admin.AdminGuard;
 import io.e3fx.node.api.admin.AdminLearners;
@@ -151,6 +152,8 @@ final class Node implements AutoCloseable {
                 new ConfiguredIdentity(config, Bootstrap.overTheNetwork(peerRequests), heap),
                 startedAt));
         Identity identity = folder.identity();
+        RevisionRecorder revisions =
+                closeOnStop(new RevisionRecorder(config.storage().dataDir(), folder.isFirstStart()));
         RaftSettings.Port port = new RaftSettings.Port(
                 addresses(config.urls().listenPeer()), peerTls, faults.map(FaultInjection::traffic));
         RaftSettings settings = raftSettings(config, folder, port, heap);
@@ -161,8 +164,11 @@ final class Node implements AutoCloseable {
         Optional<InitialSnapshot> initial = folder.restoredDatabase()
                 .map(InitialSnapshot::ofRestore)
                 .or(() -> config.storage().initialSnapshot().map(InitialSnapshot::new));
+        Revisions initialRevisions = config.storage().initialRevisions();
         if (initial.isPresent()) {
-            initial.get().restore(settings);
+            initial.get().restore(settings, initialRevisions);
+        } else if (!initialRevisions.equals(Revisions.NONE)) {
+            InitialSnapshot.startEmpty(settings, initialRevisions);
         }
         State initialState = State.initial(identity.initialMembership());
         log.info(
@@ -183,7 +189,7 @@ final class Node implements AutoCloseable {
         RaftConsensus consensus = closeOnStop(new RaftConsensus(
                 settings,
                 maxRequestBytes,
-                new StateListeners(hub, feed, new V3OperationCounts(stats.metrics()), warnings),
+                new StateListeners(revisions, hub, feed, new V3OperationCounts(stats.metrics()), warnings),
                 new RaftMetrics(reads),
                 clock,
                 new RemovalRecorder(folder, terminationListener)));
@@ -233,6 +239,7 @@ final class Node implements AutoCloseable {
             ready.run();
         };
         Runnable serve = () -> {
+            revisions.endReplay();
             readiness.ready();
             feed.storeReadiness().whenReady(() -> setup.whenOpen(announce));
         };

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.files.Revisions;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.files.ClustersLock;
@@ -171,19 +172,21 @@ record ClusterOpening(
         return opening;
     }
 
-    /** Writes the record, snapshot and seed marker of a new cluster to {@code target}. */
+    /** Writes the record, snapshot, revisions and seed marker of a new cluster to {@code target}. */
     private static ClusterOpening bootstrap(
             ClusterFiles files, ClusterFiles target, FileChannel lock, Optional<ClusterRecord> stored, ClusterSpec spec)
             throws IOException, ClusterException, InterruptedException {
         ClusterRecord wanted = spec.initialRecord(stored);
         ClusterSettings settings =
                 stored.map(ClusterRecord::settings).orElse(ClusterSettings.NONE).changedBy(spec);
+        Revisions revisions = InitialRevisions.afterReset(files);
         if (spec.snapshot().isPresent()) {
             settings = MemberQuota.fitting(
                     spec.snapshot().get(),
                     spec.snapshot().get().dataBytes(),
                     settings,
-                    wanted.members().size());
+                    wanted.members().size(),
+                    revisions);
         }
         // Hold the lock until the ports are saved, so that no other process selects the same ports.
         try (ClustersLock _ = ClustersLock.acquire(files.clustersFolder())) {
@@ -196,6 +199,7 @@ record ClusterOpening(
             if (spec.snapshot().isPresent()) {
                 spec.snapshot().get().copyTo(target.initialSnapshot());
             }
+            InitialRevisions.save(revisions, target);
             target.save(cluster);
             return new ClusterOpening(files, lock, cluster, plan.shifts(), Map.of());
         }

@@ -2,6 +2,7 @@ package io.e3fx.launcher.cluster;
 
 import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Folders;
+import io.e3fx.files.Revisions;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import java.io.IOException;
@@ -39,14 +40,16 @@ record DataReplacement(ClusterFiles files) {
         finish();
     }
 
-    /** Deletes the data, and replaces it with nothing. Also works on a full disk. */
+    /** Deletes the data, and leaves only its {@link InitialRevisions}. Also works on a full disk. */
     void clear() throws IOException {
+        Revisions revisions = InitialRevisions.afterReset(files);
         try {
-            var _ = stage();
+            InitialRevisions.save(revisions, stage());
             advance(STAGED, COMMITTED);
         } catch (IOException _) {
             // There is no space for a folder, and deleting the data is how the user gets some.
             deleteData();
+            InitialRevisions.save(revisions, files);
         }
         finish();
     }

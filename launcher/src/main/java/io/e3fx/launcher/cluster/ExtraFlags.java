@@ -32,6 +32,7 @@ public final class ExtraFlags {
             new Owned(
                     "initial-cluster(-state|-token)?|force-new-cluster|moved-peer-urls", "e3fx manages the membership"),
             new Owned("initial-snapshot", "use 'e3fx up --from'"),
+            new Owned("initial-(revision|v2-index)", "e3fx sets it at a reset"),
             new Owned("host-whitelist", "use 'e3fx up --host-whitelist'"),
             new Owned(
                     ".*((cert|key|ca|crl)-file|cert-auth|cert-allowed-.*|auto-tls)",

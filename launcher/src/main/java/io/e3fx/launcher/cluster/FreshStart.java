@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.files.Revisions;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterListener;
@@ -41,7 +42,7 @@ public final class FreshStart {
         if (spec.snapshot().isPresent()) {
             SavedCluster snapshot = spec.snapshot().get();
             long dataBytes = snapshot.dataBytes();
-            var _ = MemberQuota.fitting(snapshot, dataBytes, settings, members);
+            var _ = MemberQuota.fitting(snapshot, dataBytes, settings, members, revisions(cluster));
             requireOutside(cluster, snapshot.file());
             requireDiskSpace(cluster, snapshot, members * (dataBytes + MEMBER_FILES_BYTES));
             if (settings.listen().isPresent()) {
@@ -51,6 +52,14 @@ public final class FreshStart {
             MemberQuota.of(settings).requireFits(spec.seed().get());
         }
         return new FreshStart(cluster, spec);
+    }
+
+    private static Revisions revisions(KnownCluster cluster) throws ClusterException {
+        try {
+            return InitialRevisions.afterReset(new ClusterFiles(cluster.folder()));
+        } catch (IOException e) {
+            throw ClusterOpening.unusable(cluster.folder(), e);
+        }
     }
 
     /** The copy of the snapshot must fit beside the old data, and the members' own files in place of it. */

@@ -2,6 +2,7 @@ package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.files.AtomicFile;
+import io.e3fx.files.Revisions;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -100,13 +101,18 @@ public record MemberQuota(long bytes, boolean compacts) {
         return new ClusterFiles(cluster.folder()).sizeAtStopFile();
     }
 
-    /** Returns the settings with a heap for the snapshot's data, and rejects a quota that would discard its history. */
-    static ClusterSettings fitting(SavedCluster snapshot, long dataBytes, ClusterSettings settings, int members)
+    /**
+     * Returns the settings with a heap for the snapshot's data, and rejects a quota that would discard its history.
+     *
+     * @param initial the cluster's {@link InitialRevisions}, with which it discards that history anyway
+     */
+    static ClusterSettings fitting(
+            SavedCluster snapshot, long dataBytes, ClusterSettings settings, int members, Revisions initial)
             throws ClusterException, InterruptedException {
         ClusterSettings fitted = settings.withMemory(MemberMemory.requiredFor(dataBytes, settings.memory(), members));
         MemberQuota quota = of(fitted);
         // The exact size takes another pass through the file.
-        if (quota.mayCompactAt(dataBytes)) {
+        if (initial.equals(Revisions.NONE) && quota.mayCompactAt(dataBytes)) {
             quota.requireKeeps(snapshot.storeSize());
         }
         return fitted;

@@ -121,6 +121,9 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
         if (member.origin() == MemberLayout.Origin.INITIAL && Files.exists(files.initialSnapshot())) {
             flags.addAll(List.of("--initial-snapshot", files.initialSnapshot().toString()));
         }
+        if (member.origin() == MemberLayout.Origin.INITIAL) {
+            flags.addAll(InitialRevisions.flags(files));
+        }
         if (Files.exists(files.setupFile())) {
             flags.addAll(List.of("--setup-file", files.setupFile().toString()));
         }

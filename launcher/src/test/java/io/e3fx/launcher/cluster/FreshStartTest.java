@@ -3,11 +3,13 @@ package io.e3fx.launcher.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.files.Revisions;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,6 +107,37 @@ class FreshStartTest {
 
         assertThatThrownBy(() -> ClusterOpening.of(files.folder(), ClusterSpec.ANY))
                 .hasMessageContaining("the reset is unfinished");
+    }
+
+    @Test
+    void continuesAboveTheFurthestMemberAlsoAfterASecondResetWithoutAStart() throws Exception {
+        Files.write(Revisions.memberFile(member("etcd1.etcd")), new Revisions(999, 5000).encode());
+        Files.write(Revisions.memberFile(member("etcd2.etcd")), new Revisions(7000, 20).encode());
+
+        reset.replaceData();
+        new KnownCluster(files.folder()).wipe(KnownCluster.Extent.DATA);
+        ClusterOpening.of(files.folder(), ClusterSpec.ANY).release();
+
+        assertThat(InitialRevisions.flags(files)).containsExactly("--initial-revision=9000", "--initial-v2-index=7000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void addsABillionIfAMemberHasNoUsableRecord(boolean isZeroed) throws Exception {
+        Path record = Revisions.memberFile(member("etcd1.etcd"));
+        if (isZeroed) {
+            Files.write(record, new byte[Revisions.NONE.encode().length]);
+        }
+
+        reset.replaceData();
+
+        assertThat(Revisions.read(files.initialRevisionsFile())).contains(new Revisions(1_000_002_000, 1_000_002_000));
+    }
+
+    private Path member(String name) throws IOException {
+        Path directory = files.folder().resolve(name);
+        Files.createFile(Files.createDirectories(directory.resolve("member")).resolve("identity"));
+        return directory;
     }
 
     private void assertNoLeftovers() {

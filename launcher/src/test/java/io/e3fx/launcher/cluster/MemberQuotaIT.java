@@ -2,6 +2,7 @@ package io.e3fx.launcher.cluster;
 
 import static io.e3fx.launcher.cluster.files.ClusterFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -44,8 +45,12 @@ class MemberQuotaIT {
         assertThatThrownBy(() -> LocalCluster.open(known.folder(), lowered, NodeRuntime.find(), _ -> {}))
                 .hasMessageContaining("too low for the 3");
         assertThat(known.readStatus().layout().settings().memberFlags()).isEmpty();
-        assertThatThrownBy(() -> FreshStart.check(known, lowered.withSnapshot(new SavedCluster(home.resolve("saved")))))
+        ClusterSpec restored = lowered.withSnapshot(new SavedCluster(home.resolve("saved")));
+        Path other = ClusterFixture.prepare(home.resolve("new"), 1);
+        assertThatThrownBy(() -> LocalCluster.open(other, restored, NodeRuntime.find(), _ -> {}))
                 .hasMessageContaining("too low for the 3");
+        // A reset discards the snapshot's history with any quota.
+        assertThatNoException().isThrownBy(() -> FreshStart.check(known, restored));
 
         // The data fits the first quota. With the second, the members do not compact to free space.
         for (ClusterSpec harmless : List.of(

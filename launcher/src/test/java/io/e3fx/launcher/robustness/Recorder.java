@@ -7,6 +7,7 @@ import io.e3fx.launcher.robustness.History.Operation;
 import io.e3fx.launcher.robustness.History.Outcome;
 import io.e3fx.launcher.robustness.History.Response;
 import io.etcd.jetcd.api.CompactionRequest;
+import io.etcd.jetcd.api.DefragmentRequest;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.HashKVResponse;
 import io.etcd.jetcd.api.KVGrpc;
@@ -115,6 +116,18 @@ final class Recorder implements AutoCloseable {
             return true;
         } catch (StatusRuntimeException e) {
             return failure(e) == Failure.COMPACTED;
+        }
+    }
+
+    /** Makes a member delete its old snapshots and its log, and returns whether it has done so. */
+    boolean defragment(int slot) {
+        try {
+            var _ = MaintenanceGrpc.newBlockingStub(channel(slot))
+                    .withDeadline(deadline())
+                    .defragment(DefragmentRequest.getDefaultInstance());
+            return true;
+        } catch (StatusRuntimeException _) {
+            return false;
         }
     }
 

@@ -121,7 +121,7 @@ class RobustnessIT {
         switch (step) {
             case Schedule.Inject(var fault, var distance) -> cluster.inject(fault, cluster.fromLeader(distance));
             case Schedule.Heal(var count) -> cluster.heal(count);
-            case Schedule.Compact _ -> workload.compact(cluster.connected().getFirst());
+            case Schedule.Compact _ -> workload.compact(cluster.connected());
             case Event event -> {
                 switch (event) {
                     case OUTGROW_LOG -> workload.outgrowLog(cluster.connected());

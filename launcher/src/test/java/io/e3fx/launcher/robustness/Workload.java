@@ -111,11 +111,14 @@ final class Workload implements AutoCloseable {
         }
     }
 
-    /** Compacts at the highest revision that was acknowledged. */
-    void compact(int slot) throws Exception {
+    /** Compacts at the highest revision that was acknowledged, and defragments the members. */
+    void compact(List<Integer> connected) throws Exception {
         long revision = recorder.highestRevision();
         await("the log reaches revision " + revision, TIMEOUT, () -> logWatcher.revision() >= revision);
-        await("a compaction succeeds", TIMEOUT, () -> recorder.compact(slot, revision));
+        await("a compaction succeeds", TIMEOUT, () -> recorder.compact(connected.getFirst(), revision));
+        for (int slot : connected) {
+            await("a defragmentation succeeds", TIMEOUT, () -> recorder.defragment(slot));
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.e3fx.node.config;
 
+import io.e3fx.files.Revisions;
 import io.e3fx.node.config.NodeConfig.Access;
 import io.e3fx.node.config.NodeConfig.Cluster;
 import io.e3fx.node.config.NodeConfig.Operation;
@@ -185,6 +186,7 @@ final class ConfigAssembly {
                 snapshotCount,
                 retainedSnapshots(settings.value(Flags.MAX_SNAPSHOTS)),
                 isEmpty(initialSnapshot) ? Optional.empty() : Optional.of(initialSnapshot),
+                new Revisions(settings.value(Flags.INITIAL_REVISION), settings.value(Flags.INITIAL_V2_INDEX)),
                 settings.value(Flags.FORCE_NEW_CLUSTER));
     }
 

@@ -101,6 +101,18 @@ final class Flags {
             "",
             CLUSTER,
             "Bootstrap from this file, written by 'etcdctl snapshot save' or 'e3fx save'; use it on all initial members.");
+    static final Flag<Long> INITIAL_REVISION = TABLE.define(
+            "initial-revision",
+            FlagTypes.COUNT,
+            "0",
+            CLUSTER,
+            "Bootstrap at this v3 revision or above, with the history compacted; use it on all initial members.");
+    static final Flag<Long> INITIAL_V2_INDEX = TABLE.define(
+            "initial-v2-index",
+            FlagTypes.COUNT,
+            "0",
+            CLUSTER,
+            "Bootstrap at this v2 index or above, with the history cleared; use it on all initial members.");
     static final Flag<List<String>> MOVED_PEER_URLS = TABLE.define(
             "moved-peer-urls",
             FlagTypes.NAMES,

@@ -1,5 +1,6 @@
 package io.e3fx.node.config;
 
+import io.e3fx.files.Revisions;
 import io.e3fx.node.tls.SelfSignedCertificate;
 import io.e3fx.node.tls.TlsSettings;
 import java.nio.file.Path;
@@ -44,6 +45,7 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
      * @param snapshotCount the number of entries between snapshots, at least 1
      * @param retainedSnapshots the number of snapshots to retain, at least 1
      * @param initialSnapshot the snapshot file from which to bootstrap a new cluster
+     * @param initialRevisions where a new cluster's revision and v2 index start; 0 for no minimum
      * @param forcesNewCluster whether to turn the existing data into a single-member cluster
      */
     public record Storage(
@@ -52,6 +54,7 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
             long snapshotCount,
             int retainedSnapshots,
             Optional<Path> initialSnapshot,
+            Revisions initialRevisions,
             boolean forcesNewCluster) {}
 
     /**

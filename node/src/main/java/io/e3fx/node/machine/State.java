@@ -1,5 +1,6 @@
 package io.e3fx.node.machine;
 
+import io.e3fx.files.Revisions;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.Membership;
 import io.e3fx.node.v2.Auth;
@@ -98,6 +99,24 @@ public record State(
     public State forNewCluster(Membership initialMembers) {
         V3Store retained = new V3Store(v3.keyspace(), v3.leases(), SpaceQuota.FREE);
         return new State(format, initialMembers, Optional.empty(), TreePMap.empty(), v2, retained, v3Auth);
+    }
+
+    /**
+     * Returns this state without its history, at these revisions or at its own if they are higher. A watch that resumes
+     * from an earlier one gets an error. A keyspace whose number is 0 stays as it is.
+     */
+    public State continuedAt(Revisions revisions) {
+        State state = this;
+        if (revisions.v2Index() > 0) {
+            state = state.with(new V2(v2.store().continuedAt(revisions.v2Index()), v2.auth(), v2.counts()));
+        }
+        if (revisions.v3Revision() > 0) {
+            V3Store continued =
+                    new V3Store(v3.keyspace().continuedAt(revisions.v3Revision()), v3.leases(), v3.spaceQuota());
+            // The first format cannot store a revision.
+            state = state.with(continued, v3Auth).withFormatAtLeast(DataFormat.TWO);
+        }
+        return state;
     }
 
     /** Identifies the last applied batch that a member proposed. It is used to skip batches that arrive twice. */

@@ -1,6 +1,7 @@
 package io.e3fx.node.raft;
 
 import io.e3fx.files.Digests;
+import io.e3fx.files.Revisions;
 import io.e3fx.node.cluster.Membership;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.AppliedCodec;
@@ -54,9 +55,27 @@ public record InitialSnapshot(Path file, boolean isRestore) {
      * Installs this snapshot if the member is bootstrapping a new cluster and has no log or snapshot of its own.
      * Otherwise does nothing.
      *
+     * @param revisions see {@link State#continuedAt}
      * @throws IOException with a one-line message if the file is unreadable or not a snapshot
      */
-    public void restore(RaftSettings settings) throws IOException {
+    public void restore(RaftSettings settings, Revisions revisions) throws IOException {
+        try {
+            install(settings, revisions, members -> first(members, settings.heap()));
+        } catch (SnapshotException e) {
+            throw unreadable(e);
+        }
+    }
+
+    /** Like {@link #restore}, for a cluster that starts without keys. */
+    public static void startEmpty(RaftSettings settings, Revisions revisions) throws IOException {
+        install(settings, revisions, State::initial);
+    }
+
+    private interface Source {
+        State read(Membership members) throws IOException;
+    }
+
+    private static void install(RaftSettings settings, Revisions revisions, Source source) throws IOException {
         RaftSettings.Storage storage = settings.storage();
         SnapshotFiles snapshots = new SnapshotFiles(storage.snapshots(), storage.retainedSnapshots());
         boolean isEmpty = snapshots.newestEntry().equals(TermIndex.INITIAL_VALUE)
@@ -64,11 +83,12 @@ public record InitialSnapshot(Path file, boolean isRestore) {
         if (settings.self().entry() != Entry.INITIAL || !isEmpty) {
             return;
         }
-        try {
-            var _ = snapshots.write(first(settings.cluster().initialMembers().membership(), settings.heap()));
-        } catch (SnapshotException e) {
-            throw unreadable(e);
-        }
+        State state = source.read(settings.cluster().initialMembers().membership());
+        var _ = snapshots.write(beforeLog(state.continuedAt(revisions)));
+    }
+
+    private static Applied beforeLog(State state) {
+        return new Applied(state, FIRST.getIndex(), FIRST.getTerm());
     }
 
     /**
@@ -78,13 +98,14 @@ public record InitialSnapshot(Path file, boolean isRestore) {
      */
     public long stateDigest(Membership members, Heap heap) throws IOException {
         MessageDigest digest = Digests.sha256();
-        AppliedCodec.write(first(members, heap), new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+        AppliedCodec.write(
+                beforeLog(first(members, heap)), new DigestOutputStream(OutputStream.nullOutputStream(), digest));
         return ByteBuffer.wrap(digest.digest()).getLong();
     }
 
-    private Applied first(Membership members, Heap heap) throws IOException {
+    private State first(Membership members, Heap heap) throws IOException {
         try {
-            return new Applied(read(members, heap), FIRST.getIndex(), FIRST.getTerm());
+            return read(members, heap);
         } catch (NoSuchFileException _) {
             throw new FileNotFoundException(name() + " does not exist");
         } catch (CorruptDataException e) {

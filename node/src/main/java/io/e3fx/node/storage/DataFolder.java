@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <li>{@code left}: exists once the member has been removed
  * <li>{@code wal}: the log, unless {@code --wal-dir} is set; its {@code owner} file identifies the data directory
  * <li>{@code applied-index}: the last applied entry, which is used to detect a truncated log
+ * <li>{@code revisions}: the highest revision and v2 index, above which a reset continues
  * <li>{@code snap}: the snapshots
  * <li>{@code counters}: this member's read counters
  * <li>{@code admin-token}: grants admin access to the running member

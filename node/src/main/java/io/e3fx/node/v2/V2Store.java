@@ -58,6 +58,12 @@ public record V2Store(Directory root, Expirations expirations, EventHistory hist
         return root.files();
     }
 
+    /** Returns the keys without their history, at an index that is at least {@code minIndex}. */
+    public V2Store continuedAt(long minIndex) {
+        long index = Math.max(minIndex, etcdIndex());
+        return new V2Store(root, expirations, EventHistory.restored(List.of(), index + 1, index));
+    }
+
     /** Trims the history to the given size, retaining at least the newest event. */
     public V2Store withHistoryWithin(long maxBytes) {
         return history.bytes() <= maxBytes ? this : new V2Store(root, expirations, history.trimToBytes(maxBytes));

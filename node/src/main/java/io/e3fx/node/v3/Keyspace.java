@@ -211,6 +211,12 @@ public record Keyspace(
         return new Keyspace(live, versions, log, revision, atRevision, 0, bytes, liveBytes);
     }
 
+    /** Returns only the current key-values, compacted at a new revision that is at least {@code minRevision}. */
+    public Keyspace continuedAt(long minRevision) {
+        long next = Math.max(minRevision, revision + 1);
+        return restored(live, List.of(), next, next, 0);
+    }
+
     /** Whether compacted changes remain for {@link #swept} to process. */
     public boolean needsSweep() {
         return sweptChanges < log.size() && log.get(sweptChanges).modRevision() <= compactedRevision;

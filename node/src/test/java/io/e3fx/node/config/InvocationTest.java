@@ -3,6 +3,7 @@ package io.e3fx.node.config;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.files.Revisions;
 import io.e3fx.node.config.NodeConfig.Access;
 import io.e3fx.node.config.NodeConfig.Cluster;
 import io.e3fx.node.config.NodeConfig.Gateway;
@@ -36,7 +37,8 @@ class InvocationTest {
         var expected = new NodeConfig(
                 "default",
                 new Urls(DEFAULT_PEER, DEFAULT_CLIENT, DEFAULT_PEER, DEFAULT_CLIENT, List.of(), List.of()),
-                new Storage(Path.of("default.etcd"), Optional.empty(), 100_000, 5, Optional.empty(), false),
+                new Storage(
+                        Path.of("default.etcd"), Optional.empty(), 100_000, 5, Optional.empty(), Revisions.NONE, false),
                 new Cluster(
                         new InitialCluster("default=http://localhost:2380", "default", DEFAULT_PEER, Scheme.HTTP),
                         "etcd-cluster",
@@ -157,6 +159,7 @@ class InvocationTest {
                         5000,
                         7,
                         Optional.of(Path.of("/saved")),
+                        new Revisions(2000, 3000),
                         false),
                 new Cluster(
                         new InitialCluster(
@@ -231,6 +234,8 @@ class InvocationTest {
                         "--cors=https://A.example,http://b.example:8080",
                         "--host-whitelist=x, y",
                         "--initial-snapshot=/saved",
+                        "--initial-revision=2000",
+                        "--initial-v2-index=3000",
                         "--exit-on-stdin-close",
                         "--stay-file=/run/stay",
                         "--setup-file=/run/setup",

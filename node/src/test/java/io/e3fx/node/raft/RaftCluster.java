@@ -2,6 +2,7 @@ package io.e3fx.node.raft;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.e3fx.files.Revisions;
 import io.e3fx.node.cluster.ClusterId;
 import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.DataId;
@@ -341,7 +342,7 @@ public final class RaftCluster implements AutoCloseable {
                 new Heap(1 << 30));
         var _ = new ForceNewCluster(settings).run(forced.contains(id));
         if (initial.isPresent()) {
-            initial.get().restore(settings);
+            initial.get().restore(settings, Revisions.NONE);
         }
         RaftConsensus consensus = new RaftConsensus(
                 settings,

@@ -258,7 +258,8 @@ final class MaintenanceViewModel {
                 member.name(),
                 texts.get("maintenance.defragmentMember.title", member.name()),
                 List.of(),
-                measuringDisk((members, monitor) -> maintenance.defragmentMember(members, member, defragmented, monitor)),
+                measuringDisk(
+                        (members, monitor) -> maintenance.defragmentMember(members, member, defragmented, monitor)),
                 () -> sizes(" "));
     }
 
@@ -270,7 +271,10 @@ final class MaintenanceViewModel {
         return (members, monitor) -> {
             String before = Sizes.text(localCluster.get().sizeBytes());
             Outcome result = work.run(members, monitor);
-            diskChange = texts.get("maintenance.DEFRAGMENT.disk", before, Sizes.text(localCluster.get().sizeBytes()));
+            diskChange = texts.get(
+                    "maintenance.DEFRAGMENT.disk",
+                    before,
+                    Sizes.text(localCluster.get().sizeBytes()));
             return result;
         };
     }

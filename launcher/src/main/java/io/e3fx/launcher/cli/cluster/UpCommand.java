@@ -78,10 +78,6 @@ public final class UpCommand extends Subcommand {
     private static final Duration ATTACHED_INTERVAL = Duration.ofSeconds(1);
     private static final Duration STORAGE_INTERVAL = Duration.ofSeconds(5);
 
-    private static final String WATCHERS_MUST_RESTART =
-            "the revision goes back to the snapshot's: restart programs that"
-                    + " watch this cluster, or they miss later writes without an error";
-
     @Mixin
     private final ClusterArgument cluster = new ClusterArgument();
 
@@ -191,9 +187,6 @@ public final class UpCommand extends Subcommand {
                         throw e;
                     }
                     return attach(known, requestedSpec, report, shutdown);
-                }
-                if (replacement.isPresent() && from.isPresent()) {
-                    context.warn(WATCHERS_MUST_RESTART);
                 }
             }
             shutdown.closeOnExit(opened);

@@ -39,6 +39,7 @@ import java.util.stream.Stream;
  * <li>{@code orders}: the port on which the owner accepts commands, and their secret; readable only by the user
  * <li>{@code control}: the same for the process that serves the control API of a detached cluster
  * <li>{@code initial.snap}: the snapshot from which the initial members bootstrap; deleted once all have started
+ * <li>{@code initial-revisions}: the revision and the v2 index at which they bootstrap after a reset
  * <li>{@code fresh}, {@code fresh.tmp}, {@code fresh.cleared}: the new files of a reset that is in progress
  * <li>{@code seeding}: exists until all keys of the seed file have been written
  * <li>{@code seed}: the digest of the seed, once it has been imported
@@ -117,6 +118,10 @@ public final class ClusterFiles {
 
     public Path initialSnapshot() {
         return folder.resolve("initial.snap");
+    }
+
+    public Path initialRevisionsFile() {
+        return folder.resolve("initial-revisions");
     }
 
     public Path commandPortFile() {

@@ -51,6 +51,18 @@ final class Context {
         return copy;
     }
 
+    /** Returns the command as it would run here. */
+    PastedCommand command(Launch.Command launch, String promptHost) {
+        return new PastedCommand(
+                launch.program(),
+                launch.arguments(),
+                Map.copyOf(variables),
+                input.orElse(new Word("")),
+                isRedirected,
+                List.copyOf(hops),
+                promptHost);
+    }
+
     void assign(Word assignment) {
         String name = assignment.name().replace("+", "");
         Word before =

@@ -63,6 +63,9 @@ final class ScriptLines {
         if (shell.skip(COMMENT)) {
             // The number sign before a command may be root's prompt, so the user may expect that put.
             String comment = shell.since(start).strip();
+            if (comment.startsWith("#!")) {
+                reader.setOptions(comment);
+            }
             boolean mayBePut = Prompts.HASH.matcher(comment).lookingAt() && comment.matches(".* (put|set) .*");
             writes = mayBePut ? Write.mentioned(comment, Reason.COMMENT) : List.of();
         } else if (prompt.isEmpty() && shell.skip(hasPrompts ? ANY_LINE : PROSE)) {

@@ -6,6 +6,7 @@ import io.e3fx.os.OperatingSystem;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -13,42 +14,61 @@ import java.util.stream.Stream;
 
 /**
  * Reads the writes of a script from top to bottom, and notes the first line that is not plain. It follows no control
- * flow, and assumes that every plain statement succeeds. Confined to one thread.
+ * flow. It assumes that a put succeeds, but no other command whose status depends on the machine or the cluster.
+ * Confined to one thread.
  */
 final class ScriptReader {
 
     static final int NO_LINE = Integer.MAX_VALUE;
 
-    private static final Set<String> PLAIN_ENDS = Set.of("", "\n", ";", "&&");
-
-    private static final Pattern HARMLESS = Pattern.compile(
-            "(?s)(@?echo|printf(?! -v)|cat|true|:|sleep|date|pwd|clear|ls|cd|exit|logout|rem|REM|pause|Write-(Host|Output))( .*)?"
-                    + "|set( [-+][euxo]+| pipefail| errexit| nounset){1,9}|(which|type|hash) \\S*etcdctl|export \\w+");
+    private enum Status {
+        SUCCEEDS,
+        MAY_FAIL
+    }
 
     /** A command substitution, or an expansion that assigns or exits. */
     private static final Pattern ACTIVE = Pattern.compile("[(`]|^\\$\\{\\w+:?[=?]");
 
     private static final Pattern HARMLESS_SUBSTITUTION = Pattern.compile("\\$\\((date|pwd|dirname)\\b[^(`;&|\\n]*\\)");
 
+    /** A command that only reports a failure, ignores it or exits. */
     private static final String REACTION = "(?:exit|true|:|echo|printf)(?: (?:[^\\n;&|'\"\\\\<(){}]|(?<=>)&"
             + "|\"[^\"\\n\\\\]*+\"|'[^'\\n]*+')*+)?+(?=[;\\r\\n]|\\z)";
 
     /** What may follow {@code ||}, as in {@code || exit 1}. It runs only after a failure. */
-    private static final Pattern SUFFIX =
+    private static final Pattern REACTIONS =
             Pattern.compile(" *(?:" + REACTION + "|\\{\\s+(?:" + REACTION + "[;\\s]+)++})");
 
     /** What may precede assignments. Other options convert the value. */
     private static final Pattern DECLARATION = Pattern.compile("|export|readonly|local|set|declare( -[rxg]+){0,3}");
 
+    private static final Pattern READ_ONLY_DECLARATION = Pattern.compile("readonly|declare.* -\\w*r.*");
+
+    /** The start of a statement after which {@code put} may be the script's own function. */
+    private static final Pattern DEFINES_PUT =
+            Pattern.compile("\\s*(put *\\(|(function|alias) +put\\b|(source|eval|\\.) )");
+
+    private static final Set<String> SETTING_ANY_VARIABLE = Set.of("source", ".", "eval", "call", "export");
+    private static final Set<String> ENDING_THE_SCRIPT = Set.of("exit", "logout", "exec");
+
+    private static final Pattern ENABLES_ERREXIT = Pattern.compile(" -[a-z]*e| -[a-z]*o errexit");
+    private static final Pattern DISABLES_ERREXIT = Pattern.compile(" \\+[a-z]*e| \\+[a-z]*o errexit");
+
     private final List<Write> writes = new ArrayList<>();
     private final Set<String> readOnlyNames = new HashSet<>();
     private Context shell = new Context();
-    private int depth = 1;
+
+    /** The number of shells around the current statement, apart from the text's own. */
+    private int depth;
+
     private int line;
     private int unfollowedLine = NO_LINE;
 
-    /** The first line that is plain only if no put follows it, such as {@code exit}. */
+    /** The first line that is plain only if no put follows it, such as {@code exit} or a condition. */
     private int finalLine = NO_LINE;
+
+    /** Whether a command that fails ends the script, as after {@code set -e}. */
+    private boolean exitsOnFailure;
 
     private boolean hasPut;
     private boolean mayDefinePut;
@@ -61,6 +81,15 @@ final class ScriptReader {
 
     void unfollow(int number) {
         unfollowedLine = Math.min(unfollowedLine, number);
+    }
+
+    /** Applies the options of a line such as {@code set -e} or {@code #!/bin/sh -e}. */
+    void setOptions(String command) {
+        if (ENABLES_ERREXIT.matcher(command).find()) {
+            exitsOnFailure = true;
+        } else if (DISABLES_ERREXIT.matcher(command).find()) {
+            exitsOnFailure = false;
+        }
     }
 
     /** Reads up to the next line break that ends a statement. */
@@ -77,23 +106,43 @@ final class ScriptReader {
     /** Reads a statement, and returns what has ended it. */
     private String statement(ShellWords text) throws UnsupportedSyntaxException {
         int start = text.position();
-        int found = writes.size();
+        int earlierWrites = writes.size();
         Statement statement = text.next(shell::value);
-        String end = statement.end();
-        boolean hasPlainEnd = end.equals("||") ? text.skip(SUFFIX) : PLAIN_ENDS.contains(end);
-        if (!hasPlainEnd || hasActivePart(statement)) {
+        boolean isCondition = readEnd(statement.end(), text);
+        if (hasActivePart(statement)) {
             unfollow(line);
         }
-        if (!end.equals(ShellWords.KEYWORD) && !assign(statement.words())) {
-            run(statement);
+        if (follow(statement) == Status.MAY_FAIL && isCondition) {
+            allowNoLaterPut();
         }
-        boolean mayRunItsText = unfollowedLine != NO_LINE || statement.writesFile();
-        if (mayRunItsText && writes.size() == found) {
-            writes.addAll(Write.mentioned(text.since(start), Reason.DATA));
+        String source = text.since(start);
+        boolean mayRunItsText = !isPlainSoFar() || statement.writesFile();
+        if (mayRunItsText && writes.size() == earlierWrites) {
+            writes.addAll(Write.mentioned(source, Reason.DATA));
         }
-        mayDefinePut |= text.since(start).matches("(?s)\\s*(put *\\(|(function|alias) +put\\b|(source|eval|\\.) ).*");
-        isAfterPipe = end.equals("|") || end.equals("|&");
-        return end;
+        mayDefinePut |= DEFINES_PUT.matcher(source).lookingAt();
+        isAfterPipe = statement.end().startsWith("|") && !statement.end().equals("||");
+        return statement.end();
+    }
+
+    /** Follows the operator after a statement, and returns whether the statement's status decides what runs next. */
+    private boolean readEnd(String operator, ShellWords text) {
+        return switch (operator) {
+            case "", "\n", ";" -> exitsOnFailure;
+            case "&&" -> true;
+            case "||" -> {
+                String reactions = text.peek(REACTIONS);
+                if (!text.skip(REACTIONS)) {
+                    unfollow(line);
+                }
+                yield reactions.contains("exit");
+            }
+            default -> {
+                // A keyword, a pipe, a subshell or a background job.
+                unfollow(line);
+                yield true;
+            }
+        };
     }
 
     private static boolean hasActivePart(Statement statement) {
@@ -103,80 +152,154 @@ final class ScriptReader {
                 .anyMatch(HARMLESS_SUBSTITUTION.asMatchPredicate().negate());
     }
 
-    /** Follows a statement that at most assigns, and returns whether it is one. */
-    private boolean assign(List<Word> words) {
+    private Status follow(Statement statement) throws UnsupportedSyntaxException {
+        if (statement.end().equals(ShellWords.KEYWORD)) {
+            return Status.SUCCEEDS;
+        }
+        List<Word> words = statement.words();
         List<Word> before =
                 words.stream().takeWhile(word -> !word.isAssignment()).toList();
-        List<Word> assignments = words.subList(before.size(), words.size());
+        List<Word> rest = words.subList(before.size(), words.size());
         String declaration = Word.join(before, " ").text();
-        if (!DECLARATION.matcher(declaration).matches() || !assignments.stream().allMatch(Word::isAssignment)) {
-            return false;
+        if (DECLARATION.matcher(declaration).matches() && rest.stream().allMatch(Word::isAssignment)) {
+            boolean isReadOnly = READ_ONLY_DECLARATION.matcher(declaration).matches();
+            rest.forEach(assignment -> assign(assignment, isReadOnly));
+            return Status.SUCCEEDS;
         }
-        for (Word assignment : assignments) {
-            String name = assignment.name().replace("+", "");
-            if (readOnlyNames.contains(name)) {
-                unfollow(line);
-            } else if (declaration.matches("readonly|declare.* -\\w*r.*")) {
-                readOnlyNames.add(name);
-            }
-            Word earlier = shell.variables.get(name);
-            shell.assign(assignment);
-            // In a text that is not plain, either value may apply.
-            if (unfollowedLine != NO_LINE && earlier != null && !earlier.equals(shell.value(name))) {
-                shell.forget(name);
-            }
-        }
-        return true;
+        List<Word> command = Word.afterAssignments(words);
+        Status status = run(command, statement);
+        noteEffectOnShell(command);
+        return status;
     }
 
-    private void run(Statement statement) throws UnsupportedSyntaxException {
-        List<Word> command =
-                statement.words().stream().dropWhile(Word::isAssignment).toList();
-        String program = command.getFirst().text();
-        boolean isHarmless = HARMLESS.matcher(Word.join(command, " ").text()).matches();
-        if (mayDefinePut && program.equals("put")) {
-            add(new Write.Skipped(true, Reason.OTHER, ""), statement);
-        } else if (!isHarmless && !execute(statement, statement.words())) {
+    private void assign(Word assignment, boolean isReadOnly) {
+        String name = assignment.name().replace("+", "");
+        if (readOnlyNames.contains(name)) {
+            // The shell rejects the assignment.
             unfollow(line);
-            // It may change the variables that it names, as "read" does.
-            command.forEach(word -> shell.forget(word.name()));
-            if (program.matches("source|\\.|eval|call|export")) {
-                shell.forgetAll();
-            } else if (command.indexOf(new Word("put")) > 0) {
-                // It may stand for etcdctl, as in "$CTL put a 1".
-                execute(
-                        statement,
-                        Stream.concat(
-                                        Stream.of(new Word("etcdctl")),
-                                        command.stream().skip(1))
-                                .toList());
-            }
         }
-        // In another folder, the same wrapper may mean another compose file.
-        if (program.matches("exit|logout|exec") || (program.equals("cd") && hasPut)) {
-            finalLine = Math.min(finalLine, line);
+        if (isReadOnly) {
+            readOnlyNames.add(name);
+        }
+        Word earlier = shell.variables.get(name);
+        shell.assign(assignment);
+        boolean hasChanged = earlier != null && !earlier.equals(shell.value(name));
+        if (hasChanged && !isPlainSoFar()) {
+            // The assignment may not run, so either value may apply.
+            shell.forget(name);
         }
     }
 
-    /** Reads etcdctl, curl or a shell, also behind wrappers. Returns false for any other program. */
-    private boolean execute(Statement statement, List<Word> words) throws UnsupportedSyntaxException {
-        Context context = shell.copy();
-        context.input = statement.input().or(() -> isAfterPipe ? Optional.of(Word.unknown("|")) : shell.input);
-        CommandFinder.Found found = CommandFinder.inStatement(words, context, depth == 1);
+    private Status run(List<Word> command, Statement statement) throws UnsupportedSyntaxException {
+        if (mayDefinePut && command.getFirst().text().equals("put")) {
+            add(new Write.Skipped(true, Reason.OTHER, ""), statement);
+            return Status.MAY_FAIL;
+        }
+        if (HarmlessCommands.includes(command)) {
+            return HarmlessCommands.mayFail(statement) ? Status.MAY_FAIL : Status.SUCCEEDS;
+        }
+        Context context = contextOf(statement);
+        Launch launch = launch(statement.words(), context);
         if (context.hops.stream().anyMatch(Hop.Unknown.class::isInstance)) {
             unfollow(line);
-        } else if (found.opensShell()) {
-            context.input = Optional.empty();
-            shell = context;
-            return true;
         }
-        for (PastedCommand command : found.commands()) {
-            Write.of(command, context.route).ifPresent(write -> add(write, statement));
+        return switch (launch) {
+            case Launch.Command known -> runCommand(known, context, statement);
+            case Launch.Script(String text) -> runScript(text, context);
+            case Launch.Mention(String text) -> runScript(text, context);
+            case Launch.Shell(boolean runsFile) when !runsFile -> enter(context);
+            case Launch.Shell _, Launch.Unknown _ -> runUnknown(command, statement);
+        };
+    }
+
+    private Context contextOf(Statement statement) {
+        Context context = shell.copy();
+        if (statement.input().isPresent()) {
+            context.input = statement.input();
+        } else if (isAfterPipe) {
+            context.input = Optional.of(Word.unknown("|"));
         }
-        for (CommandFinder.Nested script : found.scripts()) {
-            nested(script);
+        return context;
+    }
+
+    private Launch launch(List<Word> words, Context context) throws UnsupportedSyntaxException {
+        if (depth == 0 && Launch.isBare(words)) {
+            return Launch.ofBare(words, context);
         }
-        return !found.commands().isEmpty() || !found.scripts().isEmpty();
+        return Launch.of(words, context, Map.of());
+    }
+
+    private Status runCommand(Launch.Command command, Context context, Statement statement) {
+        Optional<Write> write = Write.of(context.command(command, ""), context.route);
+        if (write.isEmpty()) {
+            // A read fails if the cluster is unhealthy or, in v2, if the key is absent.
+            return Status.MAY_FAIL;
+        }
+        add(write.get(), statement);
+        return Status.SUCCEEDS;
+    }
+
+    /** Continues in the shell that a statement such as {@code ssh n1} has opened. */
+    private Status enter(Context login) {
+        login.input = Optional.empty();
+        shell = login;
+        return Status.SUCCEEDS;
+    }
+
+    private Status runUnknown(List<Word> command, Statement statement) throws UnsupportedSyntaxException {
+        unfollow(line);
+        // It may change the variables that it names, as "read" does.
+        command.forEach(word -> shell.forget(word.name()));
+        if (SETTING_ANY_VARIABLE.contains(command.getFirst().text())) {
+            shell.forgetAll();
+        } else if (command.indexOf(new Word("put")) > 0) {
+            // It may stand for etcdctl, as in "$CTL put a 1".
+            List<Word> arguments = command.subList(1, command.size());
+            runCommand(new Launch.Command(PastedCommand.Program.ETCDCTL, arguments), contextOf(statement), statement);
+        }
+        return Status.MAY_FAIL;
+    }
+
+    /** Reads the script of another shell. What ends that shell does not end this one, but may be a failure. */
+    private Status runScript(String script, Context context) throws UnsupportedSyntaxException {
+        if (depth + 1 >= CommandFinder.MAX_DEPTH) {
+            throw new UnsupportedSyntaxException("sh -c");
+        }
+        Context outerShell = shell;
+        int outerFinalLine = finalLine;
+        boolean outerExitsOnFailure = exitsOnFailure;
+        shell = context;
+        // The other shell has only the variables that were exported, and its options may include -e.
+        shell.forgetAll();
+        exitsOnFailure = true;
+        depth++;
+        try {
+            ShellWords text = ShellWords.exact(script, OperatingSystem.current());
+            while (text.hasNext()) {
+                statement(text);
+            }
+            return finalLine == NO_LINE ? Status.SUCCEEDS : Status.MAY_FAIL;
+        } finally {
+            depth--;
+            exitsOnFailure = outerExitsOnFailure;
+            finalLine = outerFinalLine;
+            // A script such as "docker exec -it etcd sh" has entered another shell, which stays open.
+            if (shell.equals(context)) {
+                shell = outerShell;
+            }
+        }
+    }
+
+    private void noteEffectOnShell(List<Word> command) {
+        String program = command.getFirst().text();
+        if (program.equals("set")) {
+            setOptions(Word.join(command, " ").text());
+        } else if (ENDING_THE_SCRIPT.contains(program)) {
+            allowNoLaterPut();
+        } else if (program.equals("cd") && hasPut) {
+            // In another folder, the same wrapper may mean another compose file.
+            allowNoLaterPut();
+        }
     }
 
     private void add(Write write, Statement statement) {
@@ -189,23 +312,11 @@ final class ScriptReader {
         }
     }
 
-    /** Reads the script of another shell, which has only the variables that were exported. */
-    private void nested(CommandFinder.Nested script) throws UnsupportedSyntaxException {
-        if (depth >= CommandFinder.MAX_DEPTH) {
-            throw new UnsupportedSyntaxException("sh -c");
-        }
-        Context outer = shell;
-        shell = script.context();
-        shell.forgetAll();
-        depth++;
-        try {
-            for (ShellWords text = ShellWords.exact(script.text(), OperatingSystem.current()); text.hasNext(); ) {
-                statement(text);
-            }
-        } finally {
-            depth--;
-            // A script such as "docker exec -it etcd sh" leaves its shell open.
-            shell = shell.equals(script.context()) ? outer : shell;
-        }
+    private void allowNoLaterPut() {
+        finalLine = Math.min(finalLine, line);
+    }
+
+    private boolean isPlainSoFar() {
+        return unfollowedLine == NO_LINE;
     }
 }

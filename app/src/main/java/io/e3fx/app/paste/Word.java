@@ -27,6 +27,11 @@ public record Word(String marked) {
         return new Word(words.stream().map(Word::marked).collect(Collectors.joining(separator)));
     }
 
+    /** Returns a statement's program and arguments. */
+    static List<Word> afterAssignments(List<Word> words) {
+        return words.stream().dropWhile(Word::isAssignment).toList();
+    }
+
     public boolean isKnown() {
         return !marked.contains(MARK);
     }

@@ -150,15 +150,14 @@ class PastedPutsTest {
                 "etcdctl put k 'a > b' || { echo \"failed; sorry\" >&2; exit 1; }",
                 "etcdctl put k 'a > b' || {\n  echo failed\n  exit 1\n}",
                 "etcdctl put k 'a > b' || true # optional",
-                "command -v etcdctl >/dev/null || { echo missing; exit 1; }\netcdctl put k 'a > b'",
-                "etcdctl --endpoints=localhost:2379 endpoint health || exit\netcdctl put k 'a > b'",
-                "cd \"$(dirname \"$0\")\" || exit 1\netcdctl put k 'a > b'",
+                "ls /etc/shop || true\netcdctl put k 'a > b'",
+                "export A=1 && echo start && etcdctl put k 'a > b'",
                 "    time sudo etcdctl put k 'a > b'",
                 "V=${V:-\"a > b\"}\netcdctl put ${K:-k} \"$V\"",
                 "K=x\nK=k\netcdctl put ${K:-other} 'a > b'",
                 "declare -rx K=k\netcdctl put $K 'a > b'",
                 "sh -c \"etcdctl put k 'a > b'\" || exit 1",
-                "Here's the rest:\nRun these in bash.\netcdctl put k 'a > b'\nOK\netcdctl get k\nsleep 1",
+                "Here's the rest:\nRun these in bash.\netcdctl put k 'a > b'\nOK\nsleep 1",
                 "echo etcdctl put a 2\ncat <<EOF\nTo clean up: etcdctl del k\nEOF\netcdctl put k 'a > b'"
             })
     void takesAPlainText(String lines) throws Exception {
@@ -208,6 +207,47 @@ class PastedPutsTest {
         assertThat(losses(found, Loss.PUT)).isEmpty();
         assertUnfollowed(found, 2);
         assertThat(mayDelete(found)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ls /etc/shop/canary && ",
+                "cat flag >/dev/null && echo found && ",
+                "etcdctl get /ready &&\n",
+                "ls flag && K=b\n",
+                "echo 1 >/run/flag && ",
+                "sh -c 'ls flag' && ",
+                "ls flag || exit 0\n",
+                "command -v etcdctl >/dev/null || { echo missing; exit 1; }\n",
+                "etcdctl endpoint health || exit\n",
+                "cd /srv || exit 1\n",
+                "set -e; ls flag\n",
+                "set -o errexit; cat flag\n",
+                "sh -ec 'ls flag; etcdctl put b 1'\n"
+            })
+    void commandWhoseStatusDecidesAboutAPutIsNotPlain(String condition) throws Exception {
+        var found = read(condition + "etcdctl put a 1");
+
+        assertThat(keys(found)).contains("a=1");
+        assertUnfollowed(found, 1);
+    }
+
+    @Test
+    void optionOfTheFirstLineEndsTheScriptAfterAFailure() throws Exception {
+        assertUnfollowed(read("#!/bin/sh -eu\nls flag\netcdctl put a 1"), 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ls flag; etcdctl get a\netcdctl put a 1",
+                "set -e\netcdctl put a 1 && etcdctl get a && ls",
+                "set -e\nset +e\nls flag\netcdctl put a 1",
+                "ssh n1 etcdctl get a\nssh n1 etcdctl put a 1"
+            })
+    void statusThatDecidesAboutNoPutStaysPlain(String text) throws Exception {
+        assertPlain(read(text));
     }
 
     @Test

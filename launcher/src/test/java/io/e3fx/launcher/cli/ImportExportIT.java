@@ -55,7 +55,9 @@ class ImportExportIT {
 
     private void reportsChangedNames() throws IOException {
         expect(0, "Created 2 keys", "import", file("n.env", "/n/a=1\n/n/a/b=2"));
-        expect(1, "renamed", "export", folder.resolve("n.yaml").toString(), "--prefix=/n");
+        expect(1, "renamed", "export", folder.resolve("n").toString(), "--prefix=/n", "--format=folder");
+        expect(0, "2 keys", "export", folder.resolve("n.yaml").toString(), "--prefix=/n");
+        expect(0, "2 unchanged", "import", folder.resolve("n.yaml").toString(), "--prefix=/n");
         expect(0, "whole keys", "export", folder.resolve("n.json").toString(), "--prefix=/n/a");
     }
 

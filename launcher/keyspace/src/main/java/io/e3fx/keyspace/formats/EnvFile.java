@@ -73,6 +73,10 @@ final class EnvFile {
         }
         String name = start.group(1);
         char quote = start.end() < text.length() ? text.charAt(start.end()) : ' ';
+        if (quote == '`') {
+            // Node's dotenv reads a quote, docker compose an ordinary character, and a shell a command.
+            throw new InvalidFileException(Fault.BACKTICKS, line);
+        }
         if (quote != '\'' && quote != '"') {
             String value = COMMENT.matcher(text.substring(start.start(2))).replaceFirst("");
             entries.add(new FileEntry(name, value.strip()), line);

@@ -38,6 +38,12 @@ public final class ExportAdapter {
 
     private record Level(String name, int position) {}
 
+    /** Visits the entries that the format can represent. */
+    @FunctionalInterface
+    private interface Keys {
+        void forEach(Consumer<FileEntry> action);
+    }
+
     private ExportAdapter(FileFormat format, char separator, Losses losses) {
         this.format = format;
         this.separator = separator;
@@ -84,8 +90,11 @@ public final class ExportAdapter {
         return adapt(source, FileFormat.ETCDCTL, names, separator);
     }
 
-    /** The exported directory as one name. Empty for the root and for binary data. */
+    /** The exported directory as one name. Empty for the root, for binary data, and if that name is a key too. */
     private static String topName(ExportSource source) {
+        if (source.hasKeyWithoutRelativeName()) {
+            return "";
+        }
         Bytes name = TreePath.ofPrefix(source.strippedPrefix()).bytes();
         return isTextName(name) ? name.text() : "";
     }
@@ -101,19 +110,47 @@ public final class ExportAdapter {
     }
 
     private void adapt(ExportSource source, Naming naming, UnaryOperator<FileEntry> rename, Spool<FileEntry> entries) {
-        try (UniqueNames names = new UniqueNames(format, separator)) {
-            source.forEach(
-                    naming,
-                    entry -> claim(rename.apply(entry), names),
-                    key -> losses.add(Loss.OWN_VALUE, key.toString()));
+        Keys firstPass = action -> source.forEach(
+                naming,
+                entry -> passOrReport(rename.apply(entry), action),
+                key -> losses.add(Loss.OWN_VALUE, key.toString()));
+        Keys secondPass = action -> source.forEach(naming, entry -> pass(rename.apply(entry), action), _ -> {});
+        if (format == FileFormat.YAML) {
+            addByDirectory(spool -> addNested(firstPass, secondPass, spool), entries);
+        } else if (format == FileFormat.NESTED_JSON) {
+            addNested(firstPass, secondPass, entries);
+        } else {
+            addRenamed(firstPass, secondPass, entries);
+        }
+    }
+
+    private void passOrReport(FileEntry entry, Consumer<FileEntry> action) {
+        if (isRepresentable(entry)) {
+            action.accept(entry);
+        } else {
+            losses.add(Loss.BYTES, entry.name().toString());
+        }
+    }
+
+    private void pass(FileEntry entry, Consumer<FileEntry> action) {
+        if (isRepresentable(entry)) {
+            action.accept(entry);
+        }
+    }
+
+    private void addNested(Keys firstPass, Keys secondPass, Spool<FileEntry> entries) {
+        try (NestedNames names = new NestedNames(separator)) {
+            firstPass.forEach(entry -> names.claim(entry.name().text()));
             names.resolve();
-            Consumer<Spool<FileEntry>> addAll =
-                    spool -> source.forEach(naming, entry -> add(rename.apply(entry), names, spool), _ -> {});
-            if (format == FileFormat.YAML) {
-                addByDirectory(addAll, entries);
-            } else {
-                addAll.accept(entries);
-            }
+            secondPass.forEach(entry -> add(entry, names.next(), entries));
+        }
+    }
+
+    private void addRenamed(Keys firstPass, Keys secondPass, Spool<FileEntry> entries) {
+        try (UniqueNames names = new UniqueNames(format, separator)) {
+            firstPass.forEach(entry -> claim(entry, names));
+            names.resolve();
+            secondPass.forEach(entry -> addUnique(entry, names, entries));
         }
     }
 
@@ -129,18 +166,13 @@ public final class ExportAdapter {
     }
 
     private void claim(FileEntry entry, UniqueNames names) {
-        if (!isRepresentable(entry)) {
-            losses.add(Loss.BYTES, entry.name().toString());
-        } else if (entry.name().isText()) {
+        if (entry.name().isText()) {
             String name = name(entry);
             names.claim(name, name.equals(entry.name().text()));
         }
     }
 
-    private void add(FileEntry entry, UniqueNames names, Spool<FileEntry> entries) {
-        if (!isRepresentable(entry)) {
-            return;
-        }
+    private void addUnique(FileEntry entry, UniqueNames names, Spool<FileEntry> entries) {
         Bytes name = entry.name();
         if (name.isText()) {
             int underscores = names.nextSuffixLength();
@@ -153,6 +185,10 @@ public final class ExportAdapter {
         if (!name.equals(entry.name())) {
             losses.add(Loss.RENAMED, entry.name() + " \u2192 " + name);
         }
+        add(entry, name, entries);
+    }
+
+    private void add(FileEntry entry, Bytes name, Spool<FileEntry> entries) {
         if (entry.ttl().isPresent() && !format.supportsTtl()) {
             losses.add(Loss.TTL, entry.name().toString());
         }

@@ -206,6 +206,12 @@ public final class ExportSource implements TreeSink, AutoCloseable {
         }
     }
 
+    /** Whether the exported directory is a key itself. */
+    boolean hasKeyWithoutRelativeName() {
+        Bytes prefix = strippedPrefix();
+        return spool.entries().anyMatch(entry -> !entry.name().startsWith(prefix));
+    }
+
     /** Returns the prefix that relative names lack. */
     public Bytes strippedPrefix() {
         return exactPrefix.orElseGet(this::prefix);

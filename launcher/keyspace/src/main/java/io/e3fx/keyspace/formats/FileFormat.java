@@ -74,7 +74,7 @@ public enum FileFormat {
         return this == YAML || this == CSV || this == ETCDCTL || this == FOLDER;
     }
 
-    /** Whether the format is hierarchical, so that a name cannot be both a key and a directory. */
+    /** Whether the format is hierarchical. */
     boolean isTree() {
         return this == NESTED_JSON || this == YAML || this == FOLDER;
     }

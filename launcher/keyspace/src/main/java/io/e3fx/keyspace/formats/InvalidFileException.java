@@ -89,6 +89,8 @@ public final class InvalidFileException extends Exception {
         SYNTAX,
         /** A quote is not closed, or text follows the closing quote. Message argument: the line number. */
         UNCLOSED,
+        /** The value of a variable starts with a backtick. Message argument: the line number. */
+        BACKTICKS,
         /** An entry's name is missing or invalid. Message argument: the line number. */
         NO_NAME,
         /** The top level of the file is not a mapping of keys to values. */

@@ -64,6 +64,8 @@ public enum Loss {
      * literally.
      */
     ESCAPES,
+    /** A property is imported without backslashes that escape nothing. The name of this loss lists them after its own. */
+    BACKSLASHES,
     /**
      * The value is imported including its surrounding quotes, because a properties file treats quotes as ordinary
      * characters.

@@ -34,6 +34,7 @@ public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
             Loss.COLUMN,
             Loss.ABOVE_HEADER,
             Loss.FIELD,
+            Loss.BACKSLASHES,
             Loss.PUT,
             Loss.VALUES,
             Loss.LINE,

@@ -8,6 +8,9 @@ import java.util.List;
 /** Writes key paths as nested mappings and lists. */
 interface NestedWriter {
 
+    /** Stands for a separator that stays inside a name, instead of starting a level. No exported name has a NUL. */
+    char JOINT = '\0';
+
     /** An open mapping or list. */
     record Level(String name, boolean isList) {}
 
@@ -29,7 +32,7 @@ interface NestedWriter {
             start = end + 1;
         }
         levels.add(name.substring(start));
-        return levels.toArray(String[]::new);
+        return levels.stream().map(level -> level.replace(JOINT, separator)).toArray(String[]::new);
     }
 
     /** Returns the index of the separator after the first level, or -1. */
@@ -53,7 +56,7 @@ interface NestedWriter {
         end(false);
     }
 
-    /** Writes the entries. No key may also be a directory, and the entries of each directory must be adjacent. */
+    /** Writes the entries. Their names are those of {@link NestedNames}, and those of a directory are adjacent. */
     private void write(Iterable<Spool.Item<FileEntry>> entries, char separator) {
         List<Level> open = new ArrayList<>();
         for (Spool.Item<FileEntry> item : entries) {

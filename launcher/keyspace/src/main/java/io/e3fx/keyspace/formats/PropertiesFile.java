@@ -9,7 +9,9 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.util.HexFormat;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.Properties;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Reads and writes keys as a Java properties file, using the JDK's implementation. Stateless. */
@@ -17,11 +19,10 @@ final class PropertiesFile {
 
     private static final Pattern NO_ENTRY = Pattern.compile("[ \\t\\f]*+([#!].*)?", Pattern.DOTALL);
 
-    /**
-     * Matches the start of a Windows path with an unescaped backslash. An import warns about it, because
-     * {@code Properties} drops the backslash or reads it as an escape.
-     */
-    private static final Pattern WINDOWS_PATH = Pattern.compile("(?<=[\\s=:])[A-Za-z]:\\\\[^\\\\]");
+    /** The characters that {@link Properties#store} writes after a backslash, apart from a space. */
+    private static final String ESCAPED = "\\=:#!utnrf";
+
+    private static final String CONTROL_ESCAPES = "tnrf";
 
     private static final Pattern QUOTED = Pattern.compile("([\"']).*\\1");
 
@@ -30,27 +31,31 @@ final class PropertiesFile {
     /** Writes only ASCII, which every Java version can read. */
     static void write(Iterable<FileEntry> entries, Writer out) throws IOException {
         for (FileEntry entry : entries) {
-            Properties one = new Properties();
-            one.setProperty(entry.name().text(), entry.value().text());
-            StringWriter text = new StringWriter();
-            one.store(text, null);
-            // Skip the first line, which is the date comment that store() adds.
-            String line = text.toString().lines().toList().getLast();
-            for (int i = 0; i < line.length(); i++) {
-                char c = line.charAt(i);
-                if (i == line.length() - 1
-                        && QUOTED.matcher(entry.value().text()).matches()) {
-                    // Escape the closing quote, so that an import does not warn about the quotes around the value.
-                    out.write('\\');
-                }
-                if (c >= ' ' && c <= '~') {
-                    out.write(c);
-                } else {
-                    out.write("\\u" + HexFormat.of().withUpperCase().toHexDigits(c));
-                }
-            }
-            out.write('\n');
+            out.write(line(entry.name().text(), entry.value().text()));
         }
+    }
+
+    private static String line(String name, String value) throws IOException {
+        Properties one = new Properties();
+        one.setProperty(name, value);
+        StringWriter text = new StringWriter();
+        one.store(text, null);
+        // Skip the first line, which is the date comment that store() adds.
+        String stored = text.toString().lines().toList().getLast();
+        StringBuilder line = new StringBuilder();
+        for (int i = 0; i < stored.length(); i++) {
+            char c = stored.charAt(i);
+            if (i == stored.length() - 1 && QUOTED.matcher(value).matches()) {
+                // Escape the closing quote, so that an import does not warn about the quotes around the value.
+                line.append('\\');
+            }
+            if (c >= ' ' && c <= '~') {
+                line.append(c);
+            } else {
+                line.append("\\u").append(HexFormat.of().withUpperCase().toHexDigits(c));
+            }
+        }
+        return line.append('\n').toString();
     }
 
     /**
@@ -58,14 +63,24 @@ final class PropertiesFile {
      * report neither line numbers nor duplicate keys for a whole file.
      */
     static void read(TextFile text, EntryCollector entries) throws IOException, InvalidFileException {
+        read(text, false, entries);
+    }
+
+    /** Reads only {@code name=value} entries, and rejects a text with others. Without this, any prose is properties. */
+    static void readAssignments(TextFile text, EntryCollector entries) throws IOException, InvalidFileException {
+        read(text, true, entries);
+    }
+
+    private static void read(TextFile text, boolean needsEqualsSigns, EntryCollector entries)
+            throws IOException, InvalidFileException {
         text.requireBoundedLines();
         try (BufferedReader in = text.open()) {
-            read(in, entries);
+            read(in, needsEqualsSigns, entries);
         }
     }
 
-    private static void read(BufferedReader text, EntryCollector entries) throws InvalidFileException {
-
+    private static void read(BufferedReader text, boolean needsEqualsSigns, EntryCollector entries)
+            throws IOException, InvalidFileException {
         entries.beginFlat();
         StringBuilder entry = new StringBuilder();
         int number = 0;
@@ -80,7 +95,7 @@ final class PropertiesFile {
             FileLimits.requireEntry((long) entry.length() + line.length(), first);
             entry.append(line).append('\n');
             if (!isContinued(line) || !lines.hasNext()) {
-                load(entry.toString(), first, entries);
+                add(entry.toString(), first, needsEqualsSigns, entries);
                 entry.setLength(0);
             }
         }
@@ -94,7 +109,26 @@ final class PropertiesFile {
         return (line.length() - end) % 2 == 1;
     }
 
-    private static void load(String entry, int line, EntryCollector entries) throws InvalidFileException {
+    private static void add(String entry, int line, boolean needsEqualsSign, EntryCollector entries)
+            throws IOException, InvalidFileException {
+        Properties loaded = load(entry, line);
+        for (String name : loaded.stringPropertyNames()) {
+            if (needsEqualsSign && !isAssignment(entry, name, line)) {
+                throw new InvalidFileException(Fault.NO_NAME, line);
+            }
+            String value = loaded.getProperty(name, "");
+            entries.add(new FileEntry(name, value), line);
+            if (QUOTED.matcher(value).matches() && entry.charAt(entry.length() - 3) != '\\') {
+                entries.addLoss(Loss.QUOTES, name);
+            }
+            // An entry that is exactly as an export writes it has no backslash that was meant literally.
+            if (entry.contains("\\") && !entry.equals(line(name, value))) {
+                reportBackslashes(entry, name, value, entries);
+            }
+        }
+    }
+
+    private static Properties load(String entry, int line) throws InvalidFileException {
         Properties loaded = new Properties();
         try {
             loaded.load(new StringReader(entry));
@@ -103,14 +137,49 @@ final class PropertiesFile {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        for (String name : loaded.stringPropertyNames()) {
-            entries.add(new FileEntry(name, loaded.getProperty(name, "")), line);
-            if (QUOTED.matcher(loaded.getProperty(name, "")).matches() && entry.charAt(entry.length() - 3) != '\\') {
-                entries.addLoss(Loss.QUOTES, name);
-            }
-            if (WINDOWS_PATH.matcher(entry).find()) {
-                entries.addLoss(Loss.ESCAPES, name);
+        return loaded;
+    }
+
+    /** Whether the value starts after the first equals sign that is not part of the name. */
+    private static boolean isAssignment(String entry, String name, int line) throws InvalidFileException {
+        int sign = entry.indexOf('=');
+        for (long inName = count('=', name); inName > 0 && sign >= 0; inName--) {
+            sign = entry.indexOf('=', sign + 1);
+        }
+        return "".equals(load(entry.substring(0, sign + 1), line).getProperty(name));
+    }
+
+    /** Reports the backslashes that the author may have meant literally. */
+    private static void reportBackslashes(String entry, String name, String value, EntryCollector entries) {
+        long spacesToEscape = count(' ', name) + (value.startsWith(" ") ? 1 : 0);
+        Set<String> dropped = new LinkedHashSet<>();
+        boolean hasControlEscape = false;
+        // The entry ends with a line break, so a character follows each backslash.
+        for (int i = entry.indexOf('\\'); i >= 0; i = entry.indexOf('\\', i + 2)) {
+            int escaped = entry.codePointAt(i + 1);
+            char next = i + 2 < entry.length() ? entry.charAt(i + 2) : 0;
+            if (escaped == '\n') {
+                // An indented line is meant as a continuation. Any other may be the entry after "dir=logs\".
+                if (!Character.isWhitespace(next)) {
+                    dropped.add("\\\u21b5");
+                }
+            } else if (escaped == ' ' && spacesToEscape > 0) {
+                spacesToEscape--;
+            } else if (ESCAPED.indexOf(escaped) >= 0) {
+                hasControlEscape |= CONTROL_ESCAPES.indexOf(escaped) >= 0;
+            } else {
+                dropped.add("\\" + Character.toString(escaped));
             }
         }
+        if (!dropped.isEmpty()) {
+            entries.addLoss(Loss.BACKSLASHES, name + " (" + String.join(" ", dropped) + ")");
+        }
+        if (hasControlEscape) {
+            entries.addLoss(Loss.ESCAPES, name);
+        }
+    }
+
+    private static long count(char wanted, String text) {
+        return text.chars().filter(c -> c == wanted).count();
     }
 }

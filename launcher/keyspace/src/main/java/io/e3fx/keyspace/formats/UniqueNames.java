@@ -56,7 +56,7 @@ final class UniqueNames implements AutoCloseable {
      * directories.
      */
     static char filler(FileFormat format, char separator) {
-        return format.isTree() && separator == '_' ? '-' : '_';
+        return format == FileFormat.FOLDER && separator == '_' ? '-' : '_';
     }
 
     /**
@@ -65,7 +65,7 @@ final class UniqueNames implements AutoCloseable {
      * @param isUnchanged whether this is the key's original name
      */
     void claim(String name, boolean isUnchanged) {
-        int end = format.isTree() ? NestedWriter.firstSplit(name, separator) : -1;
+        int end = format == FileFormat.FOLDER ? NestedWriter.firstSplit(name, separator) : -1;
         for (; end >= 0; end = name.indexOf(separator, end + 1)) {
             if (!previous.regionMatches(0, name, 0, end + 1)) {
                 add(name.substring(0, end), 0, Bytes.EMPTY);
@@ -75,7 +75,7 @@ final class UniqueNames implements AutoCloseable {
         if (isUnchanged) {
             add(name, UNCHANGED_RANK + count, UNCHANGED);
         }
-        if (!isUnchanged || format.isTree()) {
+        if (!isUnchanged || format == FileFormat.FOLDER) {
             add(name, RENAMED_RANK + count, isUnchanged ? UNCHANGED : Bytes.EMPTY);
         }
         count++;

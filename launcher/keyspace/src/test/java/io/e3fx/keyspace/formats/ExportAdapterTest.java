@@ -25,9 +25,9 @@ class ExportAdapterTest {
     }
 
     @Test
-    void renamesKeyThatCollidesWithDirectory() {
+    void renamesFileThatCollidesWithFolder() {
         FileContents fitted = fit(
-                FileFormat.NESTED_JSON, new FileEntry("a", "1"), new FileEntry("a/b", "2"), new FileEntry("a_", "3"));
+                FileFormat.FOLDER, new FileEntry("a", "1"), new FileEntry("a/b", "2"), new FileEntry("a_", "3"));
         assertThat(names(fitted)).containsExactly("a__", "a_", "a/b");
         assertThat(fitted.losses().names()).isEqualTo(Map.of(Loss.RENAMED, List.of("a \u2192 a__")));
         assertThat(names(fit(FileFormat.FLAT_JSON, new FileEntry("a", "1"), new FileEntry("a/b", "2"))))
@@ -75,13 +75,12 @@ class ExportAdapterTest {
                     /k10: "v"
                     /k1: "v"
                     foo: "v"
-                    /a_: "v"
-                    /a:
-                      x: "v"
-                      s:
-                        z: "v"
+                    /a/x: "v"
+                    /a: "v"
                     /a-b:
                       "y": "v"
+                    /a/s:
+                      z: "v"
                     zz:
                       "y": "v"
                     """);

@@ -3,6 +3,7 @@ package io.e3fx.keyspace.formats;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.disk.Spool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,13 @@ final class Exports {
 
     static FileContents contents(Export export) {
         List<FileEntry> entries = new ArrayList<>();
-        export.entries().forEach(item -> entries.add(item.entry()));
+        for (Spool.Item<FileEntry> item : export.entries()) {
+            Bytes name = item.entry().name();
+            if (export.format().supportsLists()) {
+                name = Bytes.of(name.text().replace(NestedWriter.JOINT, export.separator()));
+            }
+            entries.add(item.entry().withName(name));
+        }
         return new FileContents(entries, FileContents.Naming.RELATIVE, export.losses(), List.of());
     }
 }

@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.e3fx.client.Bytes;
@@ -265,10 +266,36 @@ class KeyFilesTest {
                         new FileEntry("DOUBLED", "C:\\new"),
                         new FileEntry("SINGLE", "C:\\new"));
         assertThat(variables.losses().names()).isEqualTo(Map.of(Loss.ESCAPES, List.of("DIR")));
-        assertThat(read("x.properties", "dir=C:\\data\ndoubled=C:\\\\data\n")
+        assertThat(read("x.properties", "dir=C:\\temp\nuser = CORP\\tom\ndoubled=C:\\\\new\nexported=a\\nb\n")
                         .losses()
                         .names())
-                .isEqualTo(Map.of(Loss.ESCAPES, List.of("dir")));
+                .isEqualTo(Map.of(Loss.ESCAPES, List.of("dir", "user")));
+    }
+
+    @Test
+    void namesEveryBackslashThatPropertiesDrop() throws Exception {
+        FileContents found = read("x.properties", """
+                pattern=^\\d{6}\\.\\d+$
+                dir=C:\\data
+                folder=My\\ Files
+                logs=logs\\
+                port=1
+                stored\\ name = \\ a\\:b\\=c\\#\\!\\\\d\\u4f60
+                quoted="a\\"
+                list=a,\\
+                  b
+                last=\\
+                """);
+
+        assertThat(found.losses().names().values())
+                .containsExactly(List.of(
+                        "pattern (\\d \\.)", "dir (\\d)", "folder (\\ )", "logs (\\\u21b5)", "last (\\\u21b5)"));
+    }
+
+    @Test
+    void rejectsAVariableInBackticks() throws Exception {
+        assertThatThrownBy(() -> read("x.env", "A=1\nTUNING=`\nheap=2g`\n")).hasMessage("BACKTICKS");
+        assertThat(read("x.env", "A='`a`'").entries()).containsExactly(new FileEntry("A", "`a`"));
     }
 
     @Test

@@ -167,6 +167,88 @@ class KeysAsTextWindowTest extends KitWindow {
         driver.expect("the value", () -> get("/shop/a").equals("see etcdctl"));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "# shop\nHOST=db.example\nPORT=5432\n",
+                "{\"HOST\": \"db.example\", \"PORT\": 5432}",
+                "etcdctl put /shop/HOST db.example\netcdctl put /shop/PORT 5432\n"
+            })
+    void plainTextTakesOneClickAndNamesItsFormat(String text) {
+        put("/shop/a", "1");
+        openDirectory(ApiVersion.V3);
+        paste(text);
+        driver.expect("the format", () -> formats().getValue() != null);
+        driver.click("Create 2 keys");
+
+        driver.expect(
+                "the keys",
+                () -> get("/shop/HOST").equals("db.example")
+                        && get("/shop/PORT").equals("5432"));
+    }
+
+    @Test
+    void pastesAColleaguesEnvLinesAsDockerComposeReadsThem() {
+        put("/shop/a", "1");
+        openDirectory(ApiVersion.V3);
+        paste("""
+                DB_USER=CORP\\tom
+                DB_PORT=1433 # the default
+                DB_PASSWORD='p#ss\\word'
+                MOTTO="fresh bread"
+                """);
+        driver.expect("the question", () -> driver.shows("Line 1 can be read in two ways."));
+        assertThat(driver.shows("Properties: CORP\u21e5om")).isTrue();
+        assertThat(driver.isUsable("#dialog-action")).isFalse();
+        assertThat(driver.isUsable("#differences-find")).isFalse();
+        var dialog = driver.dialogs().getFirst();
+        driver.robot().interact(() -> dialog.setWidth(680));
+        driver.settle();
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("#import-reading-ENV");
+        driver.click("Create 4 keys");
+
+        driver.expect("the account", () -> get("/shop/DB_USER").equals("CORP\\tom"));
+        assertThat(get("/shop/DB_PORT")).isEqualTo("1433");
+        assertThat(get("/shop/DB_PASSWORD")).isEqualTo("p#ss\\word");
+        assertThat(get("/shop/MOTTO")).isEqualTo("fresh bread");
+    }
+
+    @Test
+    void putsBelowAHeadingKeepTheirNamesAfterALookAtTheOtherReading() {
+        put("/shop/a", "1");
+        openDirectory(ApiVersion.V3);
+        paste("Run these:\n    sudo etcdctl put limit 20\n    sudo etcdctl put /shop/open yes\n");
+        driver.expect("the puts", () -> driver.shows("/shop/open") && driver.shows("Nothing selected"));
+        driver.click("#import-reading-YAML");
+        driver.expect(
+                "the heading as a key", () -> driver.showsPartly("/shop/Run these") && driver.shows("Create 1 key"));
+        driver.click("#import-reading-COMMANDS");
+        driver.click("Create 2 keys");
+
+        driver.expect(
+                "the keys", () -> get("limit").equals("20") && get("/shop/open").equals("yes"));
+    }
+
+    @Test
+    void asksWhetherNamesAreFullOnlyIfTheKeysDoNotShowIt() {
+        put("app/db/host", "old");
+        openPage(ApiVersion.V3);
+        driver.reveal("app/db/host");
+        driver.choose(AppCommand.FOCUS_TREE);
+        paste("{\"app/db/host\": \"new\"}");
+        driver.click("Overwrite 1 key");
+        driver.expect("the value", () -> get("app/db/host").equals("new"));
+
+        driver.choose(AppCommand.FOCUS_TREE);
+        paste("{\"pool/size\": \"5\"}");
+        driver.expect(
+                "the question", () -> driver.shows("Relative: app/db/pool/size") && driver.shows("Nothing selected"));
+        driver.click("#import-names-RELATIVE");
+        driver.click("Create 1 key");
+        driver.expect("the key", () -> get("app/db/pool/size").equals("5"));
+    }
+
     @Test
     void importAsksForTheFormatOfTheClipboardAndOfAFile() throws Exception {
         put("/shop/a", "1");
@@ -190,9 +272,13 @@ class KeysAsTextWindowTest extends KitWindow {
 
     private void selectProperties() {
         driver.expect("the question", () -> driver.showsPartly("Cannot detect the format. Select"));
-        ComboBox<?> formats = (ComboBox<?>) driver.usable("#import-format").orElseThrow();
+        ComboBox<?> formats = formats();
         int index = formats.getItems().stream().map(Object::toString).toList().indexOf("PROPERTIES");
         driver.robot().interact(() -> formats.getSelectionModel().select(index));
+    }
+
+    private ComboBox<?> formats() {
+        return (ComboBox<?>) driver.usable("#import-format").orElseThrow();
     }
 
     private void openDirectory(ApiVersion api) {

@@ -43,7 +43,8 @@ final class CommandFinder {
                 reader.script(alias.getValue().marked(), last.copy());
             }
         }
-        PastedCommand atEnd = last.command(new Launch.Command(PastedCommand.Program.ETCDCTL, List.of()), reader.promptHost);
+        PastedCommand atEnd =
+                last.command(new Launch.Command(PastedCommand.Program.ETCDCTL, List.of()), reader.promptHost);
         return new PastedScript(List.copyOf(reader.commands), atEnd, List.copyOf(reader.others));
     }
 

@@ -34,7 +34,8 @@ final class HarmlessCommands {
 
     /** Whether the status of a harmless statement depends on the machine. */
     static boolean mayFail(Statement statement) {
-        boolean mayReadFile = statement.input().filter(input -> !input.isKnown()).isPresent();
+        boolean mayReadFile =
+                statement.input().filter(input -> !input.isKnown()).isPresent();
         if (mayReadFile || statement.writesFile()) {
             return true;
         }

@@ -184,7 +184,9 @@ final class RandomScript {
         "IFS=/"
     };
 
-    private static final String[] TESTS = {"true", "false", "ls absent", "cat absent", "cd absent", "[ \"$A\" = /d ]", "[[ -n $B && -z $C ]]"};
+    private static final String[] TESTS = {
+        "true", "false", "ls absent", "cat absent", "cd absent", "[ \"$A\" = /d ]", "[[ -n $B && -z $C ]]"
+    };
     private static final String[] CHECKS = {
         "@TEST@",
         "! @TEST@",

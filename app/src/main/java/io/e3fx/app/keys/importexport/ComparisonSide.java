@@ -42,8 +42,13 @@ interface ComparisonSide {
         return List.of();
     }
 
-    /** Changes the destination if the differences show that another is meant, and returns whether it has. */
-    default boolean moveDestination(Differences differences) {
+    /** Returns the lines that ask what the source means. They follow the options. */
+    default List<Node> questions() {
+        return List.of();
+    }
+
+    /** Changes the destination if the source that was just read shows that another is meant. Returns whether it has. */
+    default boolean moveDestination() {
         return false;
     }
 

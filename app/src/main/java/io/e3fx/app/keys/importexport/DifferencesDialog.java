@@ -77,6 +77,7 @@ final class DifferencesDialog extends PreviewDialog {
         FlowPane options = new FlowPane(side.options().toArray(Node[]::new));
         options.getStyleClass().add("preview-groups");
         addToForm(fields, options);
+        addToForm(side.questions().toArray(Node[]::new));
         if (!page.session().isSnapshot()) {
             var denial = page.availability().denial(side.isFixed() ? Need.RESTORE : Need.DELETE);
             denyWhen(isCurrent().flatMap(isCurrent -> isCurrent ? denial : null).orElse(Optional.empty()));
@@ -112,7 +113,7 @@ final class DifferencesDialog extends PreviewDialog {
 
     @Override
     protected boolean onRead(Preview preview, RestoreHazards hazards) {
-        if (side.moveDestination(preview.differences())) {
+        if (side.moveDestination()) {
             page.context().background().execute(preview.differences()::close);
             preview();
             return true;

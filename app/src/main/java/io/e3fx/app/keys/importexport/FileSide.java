@@ -1,6 +1,5 @@
 package io.e3fx.app.keys.importexport;
 
-import io.e3fx.app.keys.importexport.ImportReader.Format;
 import io.e3fx.app.keys.operations.Preview;
 import io.e3fx.app.keys.operations.PreviewDialog;
 import io.e3fx.app.keys.tree.Children;
@@ -26,7 +25,9 @@ import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.ReadOptions;
+import io.e3fx.keyspace.formats.Readings;
 import io.e3fx.keyspace.formats.SourceDirectory;
+import io.e3fx.keyspace.formats.TextFormat;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.tree.TreePlanner;
@@ -44,7 +45,6 @@ import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
-import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.SplitMenuButton;
 import javafx.scene.control.Tooltip;
@@ -65,7 +65,8 @@ final class FileSide implements ComparisonSide {
     private final Optional<TreePath> into;
     private final Label relativeNames;
     private final Label pastedNote;
-    private final ComboBox<Format> format;
+    private final FormatChoice format;
+    private final PasteDestination pastedInto;
     private final TabAddresses addresses;
     private final Optional<BiConsumer<List<Path>, TreePath>> storeAsKeys;
     private final SplitMenuButton browse;
@@ -75,10 +76,8 @@ final class FileSide implements ComparisonSide {
     private Runnable refresh = () -> {};
     private StringProperty directory = new SimpleStringProperty();
 
-    /** Where the pasted text goes if its names turn out to be relative. */
-    private TreePath pastedInto = TreePath.ROOT;
-
-    private boolean isResetting;
+    /** The reading of the pasted text that was started last. The dialog shows no earlier one. */
+    private Optional<PasteReading> lastReading = Optional.empty();
 
     /**
      * Imports into a directory or, if that is absent, under the keys' full names.
@@ -118,13 +117,9 @@ final class FileSide implements ComparisonSide {
         useSelected = ui.button("selected", () -> {});
         useSelected.setTooltip(new Tooltip(selectedDirectory.toString()));
         pastedNote = ui.label("pasted", "field-name");
-        format = ui.choice("format", List.of(Format.values()));
-        format.valueProperty().subscribe((_, _) -> {
-            if (!isResetting) {
-                refresh.run();
-            }
-        });
-        pathField.textField().textProperty().subscribe(_ -> reset(Optional.empty(), Format.DETECT));
+        format = new FormatChoice(ui);
+        pastedInto = new PasteDestination(ui);
+        pathField.textField().textProperty().subscribe(_ -> reset(Optional.empty(), Optional.empty()));
     }
 
     /** A file that the user has picked is previewed at once. */
@@ -136,17 +131,17 @@ final class FileSide implements ComparisonSide {
         }
     }
 
-    /** Shows the differences of a text, until the user enters a path. The names of commands are never relative. */
-    void paste(String text, Format as, TreePath relativeTo) {
+    /** Shows the differences of a text, until the user enters a path. Without a format, the readers decide. */
+    void paste(String text, Optional<TextFormat> as, TreePath relativeTo) {
         pathField.textField().clear();
         reset(Optional.of(text), as);
-        pastedInto = as == Format.COMMANDS ? TreePath.ROOT : relativeTo;
+        format.offer();
+        pastedInto.reset(relativeTo);
         refresh.run();
     }
 
     private void readClipboard() {
-        String text = ClipboardText.read();
-        paste(text, ImportReader.formatOf(text), TreePath.ROOT);
+        paste(ClipboardText.read(), Optional.empty(), TreePath.ROOT);
     }
 
     /** Asks for files whose contents become values. If the user selects any, their preview replaces the dialog. */
@@ -164,16 +159,13 @@ final class FileSide implements ComparisonSide {
         }
     }
 
-    private void reset(Optional<String> text, Format as) {
+    private void reset(Optional<String> text, Optional<TextFormat> as) {
         pasted = text;
-        pastedInto = TreePath.ROOT;
+        pastedInto.reset(TreePath.ROOT);
         Nodes.show(relativeNames, false);
         pastedNote.setText(
                 text.map(all -> texts.get("import.pasted", all.lines().count())).orElse(""));
-        isResetting = true;
-        format.setValue(as);
-        isResetting = false;
-        Nodes.show(format, text.isPresent());
+        format.reset(as);
         options.offer(false, false);
         source.reset();
         setsTtls.setSelected(false);
@@ -189,23 +181,22 @@ final class FileSide implements ComparisonSide {
 
     @Override
     public List<Node> options() {
-        return List.of(useSelected, pastedNote, format, relativeNames, source.node(), options, setsTtls);
+        return List.of(useSelected, pastedNote, format.list(), relativeNames, source.node(), options, setsTtls);
     }
 
     @Override
-    public boolean moveDestination(Differences differences) {
-        boolean moves = !pastedInto.isRoot()
-                && directory.get().isEmpty()
-                && differences.fileTraits().lacksLeadingSeparators();
-        if (moves) {
-            directory.set(pastedInto.toString());
-        }
-        pastedInto = TreePath.ROOT;
-        return moves;
+    public List<Node> questions() {
+        return List.of(format.question(), pastedInto.question());
+    }
+
+    @Override
+    public boolean moveDestination() {
+        return lastReading.isPresent() && pastedInto.adaptTo(lastReading.get().names());
     }
 
     @Override
     public void show(Differences differences) {
+        lastReading.flatMap(PasteReading::readings).ifPresent(format::show);
         FileTraits traits = differences.fileTraits();
         source.show(traits.source());
         options.offer(traits.hasLists(), differences.losses().count(Loss.MERGED) > 0);
@@ -221,7 +212,8 @@ final class FileSide implements ComparisonSide {
             return;
         }
         // Another format may fit, or an option may skip the invalid part.
-        Nodes.show(format, true);
+        format.offer();
+        lastReading.flatMap(PasteReading::readings).ifPresent(format::show);
         if (failure.fault() == InvalidFileException.Fault.DOCUMENTS) {
             options.offer(true, true);
         } else if (failure.fault() != InvalidFileException.Fault.UNKNOWN_TEXT
@@ -236,11 +228,12 @@ final class FileSide implements ComparisonSide {
 
     @Override
     public boolean mayFindDeletes(Preview preview) {
-        return !isUnfollowedScript(preview.differences());
+        return isCertain(preview.differences(), lastReading);
     }
 
-    private static boolean isUnfollowedScript(Differences differences) {
-        return differences.losses().count(Loss.UNFOLLOWED) > 0;
+    private static boolean isCertain(Differences differences, Optional<PasteReading> paste) {
+        return differences.losses().count(Loss.UNFOLLOWED) == 0
+                && paste.filter(PasteReading::isInDoubt).isEmpty();
     }
 
     @Override
@@ -253,21 +246,22 @@ final class FileSide implements ComparisonSide {
         Plan.Kind kind = setsTtls.isSelected() ? Plan.Kind.FROM_FILE_WITH_TTLS : Plan.Kind.FROM_FILE;
         ReadOptionsField.Input input = options.input();
         Optional<Bytes> selected = source.selected();
-        ImportReader reader = new ImportReader(format.getValue(), naming.hasTextPaths(), addresses, texts);
+        ImportReader reader = new ImportReader(format.selected(), naming, addresses, texts);
         Optional<Path> file = pathField.path();
-        Optional<String> text = pasted;
-        if (file.isEmpty() && text.isEmpty()) {
+        Optional<PasteReading> paste = pasted.map(text -> new PasteReading(text, pastedInto.proposal()));
+        lastReading = paste;
+        if (file.isEmpty() && paste.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(progress -> {
-            ImportSource keys = text.isPresent() ? reader.read(text.get()) : reader.read(file.orElseThrow());
+            ReadOptions reading = withHints(input.parse(), file, selected);
+            ImportSource keys = paste.isPresent() ? paste.get().read(reader, reading) : reader.read(file.orElseThrow());
             try {
-                ReadOptions reading = withHints(input.parse(), file, selected);
                 Differences differences =
                         planner.withProgress(progress).compareFile(keys, reading, naming, directory, kind, scope);
                 BitSet doubtful = new BitSet();
-                doubtful.set(0, differences.plan().puts().size(), isUnfollowedScript(differences));
-                return new Preview(differences, "", Map.of(), doubtful);
+                doubtful.set(0, differences.plan().puts().size(), !isCertain(differences, paste));
+                return new Preview(differences, paste.map(this::note).orElse(""), Map.of(), doubtful);
             } catch (InvalidFileException e) {
                 // Here, the user can select a format instead of renaming the file.
                 throw e.fault() == InvalidFileException.Fault.UNKNOWN || e.fault() == InvalidFileException.Fault.SCRIPT
@@ -275,6 +269,14 @@ final class FileSide implements ComparisonSide {
                         : e;
             }
         });
+    }
+
+    /** Says which reading the table shows, while the user has chosen none. */
+    private String note(PasteReading paste) {
+        return paste.readings()
+                .filter(Readings::differ)
+                .map(readings -> texts.get("import.readings.shown", texts.get("import.reading." + readings.shown())))
+                .orElse("");
     }
 
     private ReadOptions withHints(ReadOptions reading, Optional<Path> file, Optional<Bytes> selected) {
@@ -295,6 +297,8 @@ final class FileSide implements ComparisonSide {
         options.onChange(dialog::changed);
         setsTtls.setOnAction(_ -> refresh.run());
         source.onChange(refresh);
+        format.onChange(refresh);
+        pastedInto.attach(target, refresh);
         storeAsKeys.ifPresent(store -> browse.getItems()
                 .add(Nodes.menuItem(texts.get("import.asKeys"), () -> chooseFilesAsKeys(dialog, store))));
         suggestDirectory();

@@ -25,6 +25,7 @@ import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.TextFormat;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
@@ -205,8 +206,7 @@ public final class ImportExportTool implements Tool {
 
     private void importText(Link.ImportText link) {
         if (page.safeguard().allows(Need.PUT)) {
-            ImportReader.Format format =
-                    link.isScript() ? ImportReader.Format.COMMANDS : ImportReader.formatOf(link.text());
+            Optional<TextFormat> format = link.isScript() ? Optional.of(TextFormat.COMMANDS) : Optional.empty();
             importFile(Optional.empty()).paste(link.text(), format, link.directory());
         }
     }

@@ -5,62 +5,49 @@ import io.e3fx.app.paste.TabAddresses;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.ImportSource;
 import io.e3fx.keyspace.formats.InvalidFileException;
-import io.e3fx.keyspace.formats.PastedText;
+import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.ReadOptions;
+import io.e3fx.keyspace.formats.Readings;
+import io.e3fx.keyspace.formats.TextFormat;
+import io.e3fx.keyspace.formats.TextReaders;
 import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.keyspace.task.Messages;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
-/** Decides how a file or a pasted text is read for a tab. Blocks. Immutable. */
-record ImportReader(Format format, boolean isV2, TabAddresses addresses, Messages texts) {
-
-    enum Format {
-        DETECT,
-        JSON,
-        YAML,
-        CSV,
-        ENV,
-        PROPERTIES,
-        COMMANDS
-    }
-
-    private static final Pattern WRITE = Pattern.compile("(?U)\\s(put|set|mk|update|del|rm|txn)\\s");
-
-    /** Decides once, for the whole text, whether it is a script or data, whose values may mention etcdctl too. */
-    static Format formatOf(String pasted) {
-        boolean mayWrite = pasted.contains("etcdctl") && WRITE.matcher(pasted).find();
-        return mayWrite && !PastedText.isData(pasted) ? Format.COMMANDS : Format.DETECT;
-    }
+/**
+ * Reads a file or a pasted text for a tab. Blocks. Immutable.
+ *
+ * @param selected the format that the user has selected
+ */
+record ImportReader(Optional<TextFormat> selected, KeyNaming naming, TabAddresses addresses, Messages texts) {
 
     ImportSource read(Path file) throws InvalidFileException {
-        boolean isScript = format == Format.DETECT ? file.toString().endsWith(".sh") : format == Format.COMMANDS;
-        return isScript && !Files.isDirectory(file)
-                ? commands(UserFiles.text(file))
-                : new ImportSource.OnDisk(file, fileFormat());
+        boolean isScript = selected.map(TextFormat.COMMANDS::equals)
+                .orElseGet(() -> file.toString().endsWith(".sh"));
+        if (isScript && !Files.isDirectory(file)) {
+            return commands(UserFiles.text(file));
+        }
+        return new ImportSource.OnDisk(file, selected.flatMap(TextFormat::fileFormat));
     }
 
-    ImportSource read(String text) throws InvalidFileException {
+    Readings readings(String text, ReadOptions options) throws InvalidFileException {
         if (text.isBlank()) {
             throw new InvalidFileException(InvalidFileException.Fault.EMPTY_TEXT);
         }
-        boolean isScript = (format == Format.DETECT ? formatOf(text) : format) == Format.COMMANDS;
-        return isScript ? commands(text) : new ImportSource.Text(text, fileFormat());
+        if (selected.isPresent()) {
+            return Readings.only(selected.get());
+        }
+        return TextReaders.read(text, () -> commands(text), naming.separator(), options);
+    }
+
+    ImportSource read(String text, TextFormat format) throws InvalidFileException {
+        Optional<FileFormat> asFile = format.fileFormat();
+        return asFile.isPresent() ? new ImportSource.Text(text, asFile.get()) : commands(text);
     }
 
     private ImportSource.Parsed commands(String text) throws InvalidFileException {
-        return PastedPuts.read(text, isV2, addresses, texts);
-    }
-
-    private Optional<FileFormat> fileFormat() {
-        return switch (format) {
-            case DETECT, COMMANDS -> Optional.empty();
-            case JSON -> Optional.of(FileFormat.NESTED_JSON);
-            case YAML -> Optional.of(FileFormat.YAML);
-            case CSV -> Optional.of(FileFormat.CSV);
-            case ENV -> Optional.of(FileFormat.ENV);
-            case PROPERTIES -> Optional.of(FileFormat.PROPERTIES);
-        };
+        return PastedPuts.read(text, naming.hasTextPaths(), addresses, texts);
     }
 }

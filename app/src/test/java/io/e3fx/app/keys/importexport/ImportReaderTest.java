@@ -1,44 +1,132 @@
 package io.e3fx.app.keys.importexport;
 
+import static io.e3fx.keyspace.formats.TextFormat.COMMANDS;
+import static io.e3fx.keyspace.formats.TextFormat.CSV;
+import static io.e3fx.keyspace.formats.TextFormat.ENV;
+import static io.e3fx.keyspace.formats.TextFormat.JSON;
+import static io.e3fx.keyspace.formats.TextFormat.PROPERTIES;
+import static io.e3fx.keyspace.formats.TextFormat.YAML;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.e3fx.app.paste.TabAddresses;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
-import io.e3fx.keyspace.formats.FileEntry;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyFiles;
+import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.PastedNames;
 import io.e3fx.keyspace.formats.ReadOptions;
+import io.e3fx.keyspace.formats.Readings;
+import io.e3fx.keyspace.formats.TextFormat;
 import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ImportReaderTest {
 
-    private static List<FileEntry> detect(String text) throws InvalidFileException {
-        var reader = new ImportReader(ImportReader.Format.DETECT, false, new TabAddresses(List.of()), Texts.load());
-        return KeyFiles.read(reader.read(text), '/', ReadOptions.DEFAULT).entries();
+    private static final Texts TEXTS = Texts.load();
+
+    static ImportReader reader(char separator) {
+        return new ImportReader(Optional.empty(), new KeyNaming(false, separator), new TabAddresses(List.of()), TEXTS);
+    }
+
+    private static Readings readings(String text) throws InvalidFileException {
+        return reader('/').readings(text, ReadOptions.DEFAULT);
+    }
+
+    static List<Arguments> certainTexts() {
+        return List.of(
+                arguments(JSON, "{\"a/b\": \"etcdctl put c d\"}"),
+                arguments(CSV, "key,value\na/b,etcdctl put c d"),
+                arguments(YAML, "a:\n  b: curl -f x\n  c: put it here\n"),
+                arguments(YAML, "a: 1\nb: c=d\n"),
+                arguments(ENV, "# db\r\nHOST=db\r\n\r\nPORT = 1\r\nURL=http://a/?b=c#d"),
+                arguments(ENV, "export HOST=\"a b\" # first\nDIR=C:\\new"),
+                arguments(ENV, "NOTE=Error: try again"),
+                arguments(ENV, "DIR=C:\\users"),
+                arguments(PROPERTIES, "log.level=info\n"),
+                arguments(PROPERTIES, "! db\nlog.level = info # all\ndb/hosts=a,\\\n  b\n"),
+                arguments(COMMANDS, "    etcdctl put a/b 1\n"),
+                arguments(COMMANDS, "etcdctl put a '{\"b\": 1}'\netcdctl put c 'd: 2'\n"),
+                arguments(COMMANDS, "ETCDCTL_API=2 etcdctl set a 1\n"),
+                arguments(COMMANDS, "no_proxy=a etcdctl put a 1\nno_proxy=a etcdctl put b 2"),
+                arguments(COMMANDS, "Seed:\netcdctl put a/b 'x: 1'\n"),
+                arguments(COMMANDS, "```sh\ne3fx ctl put a 1\n```"),
+                arguments(COMMANDS, "{ etcdctl put a 1; }"));
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "{\"a/b\": \"etcdctl put c d\"}",
-                "a:\n  b: |-\n    etcdctl put c d\n",
-                "a:\n  b: run etcdctl put c d\n",
-                "a/b: >\n  etcdctl put c d\n",
-                "    etcdctl put a/b 1\n",
-                "key,value\na/b,etcdctl put c d",
-                "a/b=run etcdctl put c d\n",
-                "ETCDCTL_API=3 etcdctl put a/b 1\n",
-                "Run:\n    etcdctl put a/b 1\n",
-                "  a:\n    b: run etcdctl put c d\n",
-                "# seed\n---\na:\n\n  b: |\n    x\n\n    etcdctl put c d\n",
-                "Seed:\netcdctl put a/b 'x: 1'\n"
+    @MethodSource("certainTexts")
+    void asksNothingIfTheReadersAgree(TextFormat format, String text) throws Exception {
+        assertThat(readings(text)).isEqualTo(Readings.only(format));
+    }
+
+    static List<Arguments> doubtfulTexts() {
+        return List.of(
+                arguments("USER=CORP\\tom\nPORT=1 # default", "1 | .env: CORP\\tom | Properties: CORP\u21e5om"),
+                arguments("Z=1\nPORT = 2\nWAIT=30 # s\nA='x'", "3 | .env: 30 | Properties: 30 # s"),
+                arguments("A=1 \n", "1 | .env: 1 | Properties: 1\u2423"),
+                arguments(
+                        "A=" + "x".repeat(99) + " #",
+                        "1 | .env: \u2026%1$s | Properties: \u2026%1$s #".formatted("x".repeat(16))),
+                arguments("db.url=a\\:b", "1 | Properties: a:b | .env: a\\:b"),
+                arguments("A=1\nB='open", "2 | Properties: B = 'open | .env: an error"),
+                arguments("A=1\nB=`a`", "2 | Properties: B = `a` | .env: an error"),
+                arguments("Run:\n    etcdctl put a 1\n", "1 | Commands: a = 1 | YAML: Run = etcdctl put a 1"),
+                arguments("Run:\n  put a 1", "1 | Commands: a = 1 | YAML: Run = put a 1"),
+                arguments("Run:\n  etcdctl put a $X", "1 | YAML: Run = etcdctl put a $X | Commands: no key"),
+                arguments("a:\n  b: |-\n    etcdctl put c d\n", "2 | YAML: a/b = etcdctl put c d | Commands: c = d"),
+                arguments("K=1 etcdctl put a 1", "1 | Commands: a = 1 | .env: K = 1 etcdctl put a 1"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("doubtfulTexts")
+    void showsTheFirstLineOnWhichTheReadersDiffer(String text, String expected) throws Exception {
+        Readings readings = readings(text);
+        List<String> labels = readings.all().stream()
+                .map(reading -> ReadingTexts.label(reading, readings, TEXTS))
+                .toList();
+
+        assertThat(readings.line() + " | " + String.join(" | ", labels)).isEqualTo(expected);
+    }
+
+    @Test
+    void comparesTextsOfAnyLength() throws Exception {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < 12_000; i++) {
+            text.append("K").append(i).append("=1\n");
+        }
+
+        assertThat(readings(text + "LAST='a'").line()).isEqualTo(12_001);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "A=1~A=2 | DUPLICATE_KEY",
+                "export A='open | UNCLOSED",
+                "a: 1~---~a: 2 | DOCUMENTS",
+                "a: 1~b: [~c: 2 | SYNTAX",
+                "{\"a\": tru} | SYNTAX",
+                "key,value~a | CELLS",
+                "[db]~host=a | UNKNOWN_TEXT",
+                "a=Error: x~b: y | UNKNOWN_TEXT",
+                "hello | UNKNOWN_TEXT"
             })
-    void detectsTheFormatOfText(String text) throws Exception {
-        assertThat(detect(text)).extracting(FileEntry::name).containsExactly(Bytes.of("a/b"));
+    void explainsATextThatNoReaderAccepts(String lines, String fault) {
+        PasteReading paste = new PasteReading(lines.replace('~', '\n'), TreePath.ROOT);
+
+        assertThatThrownBy(() -> KeyFiles.read(paste.read(reader('/'), ReadOptions.DEFAULT), '/', ReadOptions.DEFAULT))
+                .hasMessage(fault);
     }
 
     @ParameterizedTest
@@ -50,15 +138,37 @@ class ImportReaderTest {
                 "$ etcdctl get --prefix /shop\n/shop/mode\nlive\n"
             })
     void recognizesThePlainOutputOfGet(String text) {
-        assertThatThrownBy(() -> detect(text))
+        assertThatThrownBy(() -> readings(text))
                 .isInstanceOfSatisfying(
                         InvalidFileException.class,
-                        e -> assertThat(e.describe(Texts.load())).contains("-w json"));
+                        e -> assertThat(e.describe(TEXTS)).contains("-w json"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"[db]\nhost=a", "a=Error: x\nb: y", "hello"})
-    void doesNotGuess(String text) {
-        assertThatThrownBy(() -> detect(text)).hasMessage("UNKNOWN_TEXT");
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "/ | /app/db | /web/host=1 | Full",
+                "/ | /app/db | web/host=1 | Relative",
+                "/ | /app/db | etcdctl put host 1 | Full",
+                "/ | /app/db | {\"kvs\": [{\"key\": \"YS9i\", \"value\": \"MQ==\"}], \"count\": 1} | Full",
+                "/ | app/db | app/db/host=1 | Full",
+                "/ | app/db | app: {cache: {size: 1}} | Full",
+                "/ | app/db | app=1 | Relative",
+                "/ | app/db | web/host=1 | Unclear",
+                "/ | app | {\"app/a\": 1, \"web/a\": 1} | Unclear",
+                ": | app:db | {\"app:db:host\": 1} | Full",
+                ": | app:db | host=1 | Relative",
+                ": | app:db | /web/host=1 | Unclear",
+                ". | app.db | app.db.host=1 | Full",
+                ". | app.db | log.level=1 | Unclear"
+            })
+    void putsOnlyNamesThatAreCertainlyRelativeIntoTheDirectory(
+            char separator, String directory, String text, String expected) throws Exception {
+        PasteReading paste = new PasteReading(text, TreePath.of(Bytes.of(directory), separator));
+        paste.read(reader(separator), ReadOptions.DEFAULT);
+
+        assertThat(paste.names().getClass().getSimpleName()).isEqualTo(expected);
+        assertThat(paste.isInDoubt()).isEqualTo(paste.names() instanceof PastedNames.Unclear);
     }
 }

@@ -4,13 +4,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** What an import reads. An absent format is detected. Immutable. */
+/** What an import reads. Immutable. */
 public sealed interface ImportSource {
 
-    /** A file, or a folder, which has no format. */
+    /** A file, whose format is detected if it is absent, or a folder, which has none. */
     record OnDisk(Path path, Optional<FileFormat> format) implements ImportSource {}
 
-    record Text(String text, Optional<FileFormat> format) implements ImportSource {}
+    record Text(String text, FileFormat format) implements ImportSource {}
 
     /** Complete keys that the caller has parsed. */
     record Parsed(List<FileEntry> entries, Losses losses) implements ImportSource {}

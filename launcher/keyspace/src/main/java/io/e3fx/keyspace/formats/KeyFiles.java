@@ -3,7 +3,6 @@ package io.e3fx.keyspace.formats;
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.disk.TemporaryFile;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
-import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.Formats;
 import io.e3fx.os.NativeText;
 import java.io.BufferedReader;
@@ -35,9 +34,6 @@ public final class KeyFiles {
 
     private static final Pattern SCRIPT =
             Pattern.compile("\\A#!/|(?m)^ *(\\$ )?(\\w+=\\S* ){0,9}etcdctl (\\S+ ){0,20}(put|set) ");
-
-    /** Matches a line such as {@code error=Failed: try again}, which is also valid YAML. */
-    private static final Pattern SETTING = Pattern.compile("(?m)^[^\\s#:=][^:=\\n]*=");
 
     private static final int DIRECTORY_OVERHEAD_BYTES = 200;
 
@@ -76,36 +72,22 @@ public final class KeyFiles {
 
     private static void readText(ImportSource.Text source, char separator, EntryCollector entries)
             throws InvalidFileException {
-        byte[] bytes = source.text().getBytes(StandardCharsets.UTF_8);
-        TextFile.Source stream = () -> new ByteArrayInputStream(bytes);
         try {
-            rejectEtcdctlOutput(stream);
-            TextFile text = new TextFile(stream);
-            FileFormat format = source.format().isPresent() ? source.format().get() : formatOfText(source.text(), text);
-            parse(text, format, separator, entries);
+            parse(open(source.text()), source.format(), separator, entries);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static FileFormat formatOfText(String content, TextFile text) throws IOException, InvalidFileException {
-        if (startsLikeJson(text)) {
-            return FileFormat.NESTED_JSON;
+    static TextFile open(String text) throws InvalidFileException {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        TextFile.Source stream = () -> new ByteArrayInputStream(bytes);
+        try {
+            rejectEtcdctlOutput(stream);
+            return new TextFile(stream);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        Optional<FileFormat> settings = PastedText.settingsFormat(content);
-        if (settings.isPresent()) {
-            return settings.get();
-        }
-        boolean isCsv = !PastedText.isYaml(content) && CsvFile.hasHeader(text);
-        if (!isCsv && PastedText.isGetOutput(content)) {
-            throw new InvalidFileException(Fault.GET_OUTPUT);
-        }
-        boolean isYaml = Format.guess(content) == Format.YAML
-                && !SETTING.matcher(content).find();
-        if (isYaml == isCsv) {
-            throw new InvalidFileException(Fault.UNKNOWN_TEXT);
-        }
-        return isYaml ? FileFormat.YAML : FileFormat.CSV;
     }
 
     private static void readPath(ImportSource.OnDisk file, char separator, EntryCollector entries)
@@ -166,7 +148,7 @@ public final class KeyFiles {
         }
     }
 
-    private static void parse(TextFile text, FileFormat format, char separator, EntryCollector entries)
+    static void parse(TextFile text, FileFormat format, char separator, EntryCollector entries)
             throws IOException, InvalidFileException {
         entries.beginFile(text.length());
         boolean isLineBased = format == FileFormat.ENV || format == FileFormat.PROPERTIES;
@@ -229,7 +211,7 @@ public final class KeyFiles {
         }
     }
 
-    private static boolean startsLikeJson(TextFile text) throws IOException {
+    static boolean startsLikeJson(TextFile text) throws IOException {
         try (BufferedReader in = text.open()) {
             CharBuffer start = CharBuffer.allocate(100);
             return text.startsWith('{')

@@ -26,8 +26,8 @@ class ExportAdapterTest {
 
     @Test
     void renamesFileThatCollidesWithFolder() {
-        FileContents fitted = fit(
-                FileFormat.FOLDER, new FileEntry("a", "1"), new FileEntry("a/b", "2"), new FileEntry("a_", "3"));
+        FileContents fitted =
+                fit(FileFormat.FOLDER, new FileEntry("a", "1"), new FileEntry("a/b", "2"), new FileEntry("a_", "3"));
         assertThat(names(fitted)).containsExactly("a__", "a_", "a/b");
         assertThat(fitted.losses().names()).isEqualTo(Map.of(Loss.RENAMED, List.of("a \u2192 a__")));
         assertThat(names(fit(FileFormat.FLAT_JSON, new FileEntry("a", "1"), new FileEntry("a/b", "2"))))

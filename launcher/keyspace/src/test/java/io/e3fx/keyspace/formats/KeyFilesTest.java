@@ -1,8 +1,8 @@
 package io.e3fx.keyspace.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;

@@ -35,7 +35,7 @@ class YamlFileTest {
                     .collect(Collectors.joining());
             FileEntry[] entries = {new FileEntry("a", value), new FileEntry("b/0", value), new FileEntry("c/0/d", value)
             };
-            ImportSource text = new ImportSource.Text(yaml(entries), Optional.empty());
+            ImportSource text = new ImportSource.Text(yaml(entries), FileFormat.YAML);
 
             assertThat(KeyFiles.read(text, '/', ReadOptions.DEFAULT).entries())
                     .as("%s", text)

@@ -2,6 +2,7 @@ package io.e3fx.app.ssh;
 
 import io.e3fx.os.OperatingSystem;
 import io.e3fx.os.UserCommand;
+import io.e3fx.os.WindowsJob;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +49,8 @@ final class ChildProcess implements AutoCloseable {
                 watchdog = Optional.of(
                         new ProcessBuilder("sh", "-c", WATCHDOG, "sh", Long.toString(process.pid()), directory)
                                 .start());
+            } else {
+                WindowsJob.add(process);
             }
         } catch (IOException e) {
             close();

@@ -121,7 +121,7 @@ public enum WindowsConsole {
     }
 
     /** A separate class, so that only Windows loads it. */
-    private static final class Kernel32 {
+    static final class Kernel32 {
         static final MethodHandle GET_HANDLE = link("GetStdHandle", ADDRESS, JAVA_INT);
         static final MethodHandle GET_MODE = link("GetConsoleMode", JAVA_INT, ADDRESS, ADDRESS);
         static final MethodHandle SET_MODE = link("SetConsoleMode", JAVA_INT, ADDRESS, JAVA_INT);

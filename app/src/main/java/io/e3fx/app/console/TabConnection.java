@@ -127,7 +127,9 @@ final class TabConnection implements V3Connection {
         RequestEffect effect = RequestEffect.of(new GatewayCall(method, request));
         // "auth enable" creates and grants the root role if it is missing.
         boolean isPreparation = approved == RequestEffect.ENABLE_AUTH && effect == RequestEffect.OTHER_CHANGE;
-        if (effect != RequestEffect.READ && effect != approved && !isPreparation) {
+        // A grant revokes the entries that etcd would not replace.
+        boolean isReplacement = approved == RequestEffect.OTHER_CHANGE && method.equals(V3Method.REVOKE_PERMISSION);
+        if (effect != RequestEffect.READ && effect != approved && !isPreparation && !isReplacement) {
             throw new IllegalArgumentException(text("unannounced", method.gatewayPath()));
         }
     }

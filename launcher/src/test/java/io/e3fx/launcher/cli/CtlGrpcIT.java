@@ -105,6 +105,27 @@ class CtlGrpcIT {
     }
 
     @Test
+    void grantLeavesOneEntryForARangeThatSharesItsStart() throws Exception {
+        startEtcd("http");
+        for (String command : List.of(
+                "role add r",
+                "role grant-permission r readwrite a/",
+                "role grant-permission r readwrite a/ --prefix",
+                "role grant-permission r readwrite a/ --prefix")) {
+            assertThat(ctl(command).err()).as(command).isEmpty();
+        }
+        assertThat(ctl("role get r -w json").out()).containsOnlyOnce("range_end");
+
+        assertWarns(
+                ctl("role grant-permission r read a/ --prefix"),
+                "Role r updated",
+                "was READWRITE and is now only READ");
+        assertThat(ctl("role get r -w json").out())
+                .containsOnlyOnce("range_end")
+                .containsOnlyOnce("permType");
+    }
+
+    @Test
     void warnsOfSurprisingAuthChanges() throws Exception {
         startEtcd("http", "--bcrypt-cost=4");
         for (String command : List.of(

@@ -286,6 +286,9 @@ final class AccountFields {
             Grant grant = new Grant(selection.role(), permission().orElseThrow(), replaces.isSelected());
             Nodes.show(replaces, grant.isNarrower());
             preview.getChildren().setAll(permissions("before", grant.before()), permissions("after", grant.after()));
+            if (grant.interruptsAccess()) {
+                preview.getChildren().add(Nodes.paragraph(ui.text("interrupts"), "remark"));
+            }
         });
     }
 

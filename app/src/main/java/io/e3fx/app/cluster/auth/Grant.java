@@ -36,16 +36,12 @@ record Grant(Role role, Permission wanted, boolean replaces) {
     }
 
     List<AccountChange> changes() {
-        AccountChange grant = new AccountChange.GrantPermission(role.name(), granted());
-        // Among permissions with the same start, etcd replaces only the first, and would keep the others.
-        long withSameStart = before().stream()
-                .filter(held ->
-                        held.keys().range().from().equals(wanted.keys().range().from()))
-                .count();
-        if (replaces && isNarrower() && withSameStart > 1) {
-            return List.of(new AccountChange.RevokePermission(role.name(), before().getFirst()), grant);
-        }
-        return List.of(grant);
+        return role.grant(granted());
+    }
+
+    /** Whether etcd can change the permission only by revoking it first. */
+    boolean interruptsAccess() {
+        return changes().stream().anyMatch(AccountChange.RevokePermission.class::isInstance);
     }
 
     private Permission granted() {
@@ -53,6 +49,6 @@ record Grant(Role role, Permission wanted, boolean replaces) {
     }
 
     private boolean hasSameKeys(Permission held) {
-        return held.keys().range().equals(wanted.keys().range());
+        return held.keys().isSame(wanted.keys());
     }
 }

@@ -42,7 +42,8 @@ final class SentChanges {
 
     /** Returns the result of the action, given the outcome of its last step. */
     ChangeResult result(Outcome last) {
-        if (action == Action.SET_ROLES && last == Outcome.APPLIED && applied.isEmpty()) {
+        boolean mayHaveNoChanges = action == Action.SET_ROLES || action == Action.GRANT;
+        if (mayHaveNoChanges && last == Outcome.APPLIED && applied.isEmpty()) {
             return ChangeResult.of(Outcome.UNCHANGED);
         }
         String names = describe(applied);

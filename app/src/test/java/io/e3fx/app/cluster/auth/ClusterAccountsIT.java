@@ -157,6 +157,26 @@ class ClusterAccountsIT {
 
     @ParameterizedTest
     @CsvSource({"OURS,V3", "ETCD,V3"})
+    void rangeWithSeveralEntriesIsOnePermissionThatAGrantReplaces(Kind kind, ApiVersion api) throws Exception {
+        ClusterAccounts accounts = start(kind, api);
+        Permission key = new Permission(new Keys.Key(Bytes.of("/app/")), Permission.Access.READ);
+        Permission reading = new Permission(WRITING.keys(), Permission.Access.READ);
+        apply(accounts, List.of(new AccountChange.AddRole("editors")));
+        for (Permission permission : List.of(key, reading, WRITING)) {
+            accounts.apply(new AccountChange.GrantPermission("editors", permission));
+        }
+        Role role = accounts.read().role("editors").orElseThrow();
+        assertThat(role.permissions()).containsExactly(key, WRITING);
+
+        // Without the key, the prefix has the first entry, which is the only one that etcd replaces.
+        accounts.apply(new AccountChange.RevokePermission("editors", key));
+        apply(accounts, new Grant(accounts.read().role("editors").orElseThrow(), reading, true).changes());
+
+        assertThat(accounts.read().role("editors")).contains(new Role("editors", List.of(reading)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OURS,V3", "ETCD,V3"})
     void permissionRangesRoundTrip(Kind kind, ApiVersion api) throws Exception {
         ClusterAccounts accounts = start(kind, api);
         List<Permission> permissions = List.of(

@@ -22,7 +22,7 @@ class GrantTest {
     }
 
     private static Role role(Permission... held) {
-        return new Role("r", List.of(held));
+        return Role.ofEntries("r", List.of(held));
     }
 
     @Test
@@ -46,5 +46,23 @@ class GrantTest {
         Permission key = new Permission(new Keys.Key(Bytes.of("/a/")), Access.READ);
         assertThat(new Grant(role(key, READ), WRITE, true).changes())
                 .containsExactly(new RevokePermission("r", READ), new GrantPermission("r", WRITE));
+        Permission both = prefix("/a/", Access.READ_WRITE);
+        assertThat(new Grant(role(key, READ), WRITE, false).changes())
+                .containsExactly(new RevokePermission("r", READ), new GrantPermission("r", both));
+    }
+
+    @Test
+    void interruptsNoAccessIfEtcdReplacesTheEntryOrNothingChanges() {
+        Permission key = new Permission(new Keys.Key(Bytes.of("/a/")), Access.READ);
+        assertThat(new Grant(role(READ, key), WRITE, true).changes()).containsExactly(new GrantPermission("r", WRITE));
+        assertThat(new Grant(role(key, READ), READ, false).changes()).isEmpty();
+    }
+
+    @Test
+    void revokesAllEntriesOfARangeAsOnePermission() {
+        Permission both = prefix("/a/", Access.READ_WRITE);
+        assertThat(role(READ, WRITE).permissions()).containsExactly(both);
+        assertThat(new Grant(role(READ, WRITE), READ, true).changes())
+                .containsExactly(new RevokePermission("r", both), new GrantPermission("r", READ));
     }
 }

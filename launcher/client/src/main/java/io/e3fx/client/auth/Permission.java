@@ -23,6 +23,11 @@ public record Permission(Keys keys, Access access) {
             };
         }
 
+        /** Whether etcd stores both alike, as it does a prefix and the range of that prefix. */
+        default boolean isSame(Keys other) {
+            return (this instanceof Key) == (other instanceof Key) && range().equals(other.range());
+        }
+
         record Key(Bytes name) implements Keys {}
 
         /** All keys with a prefix. An empty prefix matches every key. */

@@ -42,7 +42,7 @@ import io.e3fx.messages.AuthenticateRequest;
 import java.util.List;
 
 /** A client of the Auth service. Thread-safe. */
-final class V3AccountAccess implements AccountAccess {
+public final class V3AccountAccess implements AccountAccess {
 
     private static final Accounts HIDDEN = new Accounts(true, Accounts.Scope.NONE, List.of(), List.of());
 
@@ -123,7 +123,7 @@ final class V3AccountAccess implements AccountAccess {
     }
 
     private Role role(String name) throws EtcdException, InterruptedException {
-        return new Role(
+        return Role.ofEntries(
                 name,
                 calls
                         .inBulk()
@@ -133,8 +133,12 @@ final class V3AccountAccess implements AccountAccess {
                         .value()
                         .getPermList()
                         .stream()
-                        .map(one -> new Permission(keys(one.getKey(), one.getRangeEnd()), access(one.getPermType())))
+                        .map(V3AccountAccess::permission)
                         .toList());
+    }
+
+    public static Permission permission(io.e3fx.messages.Permission entry) {
+        return new Permission(keys(entry.getKey(), entry.getRangeEnd()), access(entry.getPermType()));
     }
 
     /**

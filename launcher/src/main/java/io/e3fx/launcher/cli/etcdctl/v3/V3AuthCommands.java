@@ -4,12 +4,17 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.auth.AccountChange;
+import io.e3fx.client.auth.Role;
 import io.e3fx.client.transport.FailureCause;
+import io.e3fx.client.v3.V3AccountAccess;
 import io.e3fx.client.v3.rpc.ByteRange;
+import io.e3fx.client.v3.rpc.V3Calls;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.messages.AuthDisableRequest;
 import io.e3fx.messages.AuthEnableRequest;
+import io.e3fx.messages.AuthEnableResponse;
 import io.e3fx.messages.AuthRoleAddRequest;
 import io.e3fx.messages.AuthRoleDeleteRequest;
 import io.e3fx.messages.AuthRoleGetRequest;
@@ -38,7 +43,6 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 
 /** The {@code auth}, {@code user} and {@code role} commands. */
@@ -305,9 +309,55 @@ final class V3AuthCommands {
         String role = words.getFirst();
         var request = AuthRoleGrantPermissionRequest.newBuilder().setName(role).setPerm(permission);
         V3AuthWarnings warnings = warnings(session, V3Method.GRANT_PERMISSION, request);
-        Optional<Permission.Type> replaced = warnings.replacedBy(role, request.getPerm());
-        session.output().printResult(session.send(V3Method.GRANT_PERMISSION, request), "Role " + role + " updated");
-        warnings.afterGrant(role, request.getPerm(), replaced);
+        AuthRoleGetResponse held = entries(warnings.calls(), role);
+        Role before = Role.ofEntries(
+                role,
+                held.getPermList().stream().map(V3AccountAccess::permission).toList());
+        List<AccountChange> changes = before.grant(V3AccountAccess.permission(request.getPerm()));
+        Message response;
+        if (changes.isEmpty()) {
+            response =
+                    AuthEnableResponse.newBuilder().setHeader(held.getHeader()).build();
+        } else if (changes.getFirst() instanceof AccountChange.RevokePermission) {
+            response = revokeAndGrant(session, request, warnings);
+        } else {
+            response = session.send(V3Method.GRANT_PERMISSION, request);
+        }
+        session.output().printResult(response, "Role " + role + " updated");
+        warnings.afterGrant(before, request.getPerm());
+    }
+
+    private static AuthRoleGetResponse entries(V3Calls calls, String role) throws EtcdException, InterruptedException {
+        try {
+            return calls.call(
+                            V3Method.ROLE,
+                            AuthRoleGetRequest.newBuilder().setRole(role).build())
+                    .value();
+        } catch (RejectedException _) {
+            // The grant itself reports a missing role or a denial.
+            return AuthRoleGetResponse.getDefaultInstance();
+        }
+    }
+
+    private static Message revokeAndGrant(
+            V3Session session, AuthRoleGrantPermissionRequest.Builder grant, V3AuthWarnings warnings)
+            throws EtcdException, V3CommandException, InterruptedException {
+        boolean isRevoked = false;
+        try {
+            var _ = session.send(
+                    V3Method.REVOKE_PERMISSION,
+                    AuthRoleRevokePermissionRequest.newBuilder()
+                            .setRole(grant.getName())
+                            .setKey(grant.getPerm().getKey())
+                            .setRangeEnd(grant.getPerm().getRangeEnd()));
+            isRevoked = true;
+            return session.send(V3Method.GRANT_PERMISSION, grant);
+        } catch (EtcdException | InterruptedException failure) {
+            if (isRevoked || !(failure instanceof RejectedException)) {
+                warnings.afterFailedReplacement(grant.getName());
+            }
+            throw failure;
+        }
     }
 
     static void revokePermission(V3Session session) throws EtcdException, V3CommandException, InterruptedException {

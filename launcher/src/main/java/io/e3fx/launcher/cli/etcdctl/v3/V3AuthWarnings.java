@@ -1,17 +1,14 @@
 package io.e3fx.launcher.cli.etcdctl.v3;
 
 import com.google.protobuf.ByteString;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.RejectedException;
 import io.e3fx.client.auth.PasswordCheck;
+import io.e3fx.client.auth.Permission.Access;
 import io.e3fx.client.auth.Role;
+import io.e3fx.client.v3.V3AccountAccess;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.client.v3.rpc.V3Calls;
-import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.launcher.cli.terminal.Console;
-import io.e3fx.messages.AuthRoleGetRequest;
 import io.e3fx.messages.Permission;
-import java.util.Optional;
 
 /**
  * Warns of auth changes that etcd acknowledges although they may not do what the user meant. The warnings go to
@@ -37,34 +34,13 @@ record V3AuthWarnings(V3Calls calls, Console console) {
         }
     }
 
-    /**
-     * Reads the type of the permission that the grant will replace. etcd considers only the role's first permission
-     * with the same start key.
-     */
-    Optional<Permission.Type> replacedBy(String role, Permission granted) throws EtcdException, InterruptedException {
-        try {
-            return calls
-                    .call(
-                            V3Method.ROLE,
-                            AuthRoleGetRequest.newBuilder().setRole(role).build())
-                    .value()
-                    .getPermList()
-                    .stream()
-                    .filter(held -> held.getKey().equals(granted.getKey()))
-                    .findFirst()
-                    .filter(held -> held.getRangeEnd().equals(granted.getRangeEnd()))
-                    .map(Permission::getPermType);
-        } catch (RejectedException _) {
-            // The grant itself reports a missing role or a denial.
-            return Optional.empty();
-        }
-    }
-
-    void afterGrant(String role, Permission granted, Optional<Permission.Type> replaced) {
-        Permission.Type type = granted.getPermType();
-        if (type != Permission.Type.READWRITE && replaced.orElse(type) != type) {
+    void afterGrant(Role before, Permission granted) {
+        var wanted = V3AccountAccess.permission(granted);
+        Access access = wanted.access();
+        Access replaced = before.permissionFor(wanted.keys()).orElse(wanted).access();
+        if (access != Access.READ_WRITE && replaced != access) {
             warn("the permission of role %s for these keys was %s and is now only %s; grant readwrite to allow both"
-                    .formatted(role, replaced.orElseThrow(), type));
+                    .formatted(before.name(), replaced.name().replace("_", ""), access));
         }
         if (ByteRange.of(granted.getKey(), granted.getRangeEnd()).equals(ByteRange.ALL)) {
             warn("this permission covers all keys");
@@ -72,6 +48,11 @@ record V3AuthWarnings(V3Calls calls, Console console) {
         if (granted.getKey().endsWith(ByteString.copyFromUtf8("*"))) {
             warn("etcd takes * literally; to grant all keys with a prefix, omit the * and use --prefix");
         }
+    }
+
+    void afterFailedReplacement(String role) {
+        warn("role " + role + " may now have no permission for these keys, because etcd can replace it only by a"
+                + " revoke and a grant; run the command again");
     }
 
     private void warn(String text) {

@@ -147,8 +147,13 @@ class EveryProductionWriteTest extends KitWindow {
         inputs.put("#differences-directory", "/t");
         command(AppCommand.IMPORT, ASKED);
         driver.reveal("/v");
-        inputs.put("#compare-directory", "/t");
-        command(AppCommand.COMPARE_WITH, ASKED);
+        tested.add(AppCommand.COMPARE_WITH);
+        action(AppCommand.COMPARE_WITH.name(), ASKED, () -> {
+            driver.choose(AppCommand.COMPARE_WITH);
+            driver.enter("#compare-directory", "/t");
+            driver.click("Show differences");
+            driver.click("#differences-CREATE");
+        });
     }
 
     private void pasteAndSaveAll() {

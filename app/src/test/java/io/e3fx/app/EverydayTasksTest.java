@@ -293,7 +293,7 @@ class EverydayTasksTest extends EditorWindow {
         driver.press(KeyCode.ENTER);
 
         assertStored(Map.of("/app/host", "db", "/app/port", "80", "/trial/host", "db", "/trial/port", "8081"));
-        driver.expect("the counts", () -> driver.shows("Overwrite 1") && driver.shows("1 identical"));
+        driver.expect("the counts", () -> driver.shows("1 different") && driver.shows("1 identical"));
         driver.expect("the difference", () -> driver.showsPartly("8081 \u2192 80"));
     }
 

@@ -464,7 +464,7 @@ class FinishingTasksTest extends EditorWindow {
         driver.choose(AppCommand.COMPARE_WITH);
         driver.click("Compare with a file\u2026");
         driver.type(file + "\n");
-        driver.click("Delete 1 only here");
+        driver.click("Select all");
         driver.click("Create 1 key, overwrite 1 key, delete 1 key");
         assertThat(values(cluster)).isEqualTo(before);
     }

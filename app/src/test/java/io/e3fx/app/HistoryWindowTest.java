@@ -123,11 +123,12 @@ class HistoryWindowTest extends KitWindow {
         driver.advance(Duration.ofSeconds(1));
         driver.expect("before the deletion", () -> isAt(3) && rows().contains("jobs +1 \u221213"));
         driver.press(KeyCode.SHORTCUT, KeyCode.R);
-        driver.expect("the preview", () -> driver.shows("Restore 13 keys"));
+        driver.expect("the preview", () -> driver.shows("Restore 12 keys"));
         driver.press(KeyCode.ENTER);
         driver.expect(
                 "the present", () -> !driver.workspace().cluster().source().isPast());
-        assertThat(count("/jobs/")).isEqualTo(14);
+        assertThat(count("/jobs/")).isEqualTo(13);
+        assertThat(cluster.entry("/jobs/leased")).isEmpty();
     }
 
     @Test
@@ -255,6 +256,7 @@ class HistoryWindowTest extends KitWindow {
         driver.click("#dialog-action");
         driver.expect("the TTL warning", () -> driver.showsPartly("a new lease with the remaining TTL"));
         driver.expect("the source", () -> driver.showsPartly("Its latest keys are compared, not those of revision 2."));
+        driver.click("#differences-CREATE");
         driver.click("#dialog-action");
 
         driver.expect("the copy", () -> get("/a").equals("current"));

@@ -168,8 +168,8 @@ class ImportExportWindowTest extends KitWindow {
                     .setText("/copy");
         });
         driver.click("#dialog-action");
-        driver.expect("only one differs", () -> driver.shows("Delete 1 only here") && driver.shows("2 identical"));
-        assertThat(driver.shows("Nothing selected")).isTrue();
+        driver.expect("only one differs", () -> driver.showsPartly("1 only in ") && driver.shows("2 identical"));
+        assertThat(driver.shows("Copy")).isTrue();
         assertThat(top("#differences-directory"))
                 .as("one row of fields leaves the height to the differences")
                 .isEqualTo(top("#compare-directory"));
@@ -397,6 +397,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.enter("#compare-directory", "/app");
         driver.click("#compare-swap");
         driver.expect("the direction", () -> driver.showsPartly("old \u2192 new"));
+        driver.click("1 different");
         assertThat(driver.isUsable("#production-line")).isTrue();
         driver.click("Overwrite 1 key");
         assertThat(get("/staging/a")).isEqualTo("new");

@@ -22,15 +22,17 @@ class RestoreLeasesWindowTest extends KitWindow {
     private static final String PERMANENT = "No expiry: its lease is gone";
 
     @Test
-    void timeTravelPreselectsNeitherReleasedLockNorKeyOfAnotherLease() {
+    void timeTravelPreselectsNoKeyThatHasOrHadALease() {
         put("/svc/config", "old");
         long alive = putLeased("/svc/alive", "a");
+        cluster.put("/svc/state", "up", alive);
         long lock = putLeased("/svc/lock", "");
         putLeased("/svc/leader", "first");
         put("/svc/plain", "first");
         long revision = cluster.revision();
         cluster.expireLease(lock);
         cluster.delete("/svc/alive");
+        cluster.put("/svc/state", "draining", alive);
         put("/svc/config", "new");
         long holder = putLeased("/svc/leader", "second");
         cluster.put("/svc/plain", "second", holder);
@@ -38,13 +40,14 @@ class RestoreLeasesWindowTest extends KitWindow {
 
         previewRestoreOf(revision);
 
-        driver.expect("the default", () -> driver.shows("Restore 2 keys, overwriting 1"));
+        driver.expect("the default", () -> driver.shows("Restore 1 key, overwriting 1"));
         assertThat(driver.texts()).contains(PERMANENT, "No expiry: replaces a live lease", "Former lease");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
         driver.expect("the restore", () -> get("/svc/config").equals("old"));
         assertThat(cluster.entry("/svc/lock")).isEmpty();
-        assertThat(leaseOf("/svc/alive")).isEqualTo(alive);
+        assertThat(cluster.entry("/svc/alive")).isEmpty();
+        assertThat(get("/svc/state")).isEqualTo("draining");
         assertThat(leaseOf("/svc/leader")).isEqualTo(holder);
         assertThat(leaseOf("/svc/plain")).isEqualTo(holder);
     }
@@ -82,7 +85,7 @@ class RestoreLeasesWindowTest extends KitWindow {
 
         previewRestoreOf(revision);
 
-        driver.expect("the default", () -> driver.shows("Restore 19 keys"));
+        driver.expect("the live leases", () -> driver.showsPartly("19 keys have leases that are still alive"));
         assertThat(cluster.traffic().takeRequests().stream().flatMap(request -> request.message().stream()))
                 .noneMatch(LeaseTimeToLiveRequest.class::isInstance)
                 .filteredOn(LeaseLeasesRequest.class::isInstance)
@@ -107,7 +110,7 @@ class RestoreLeasesWindowTest extends KitWindow {
 
         previewRestoreOf(revision);
 
-        driver.expect("the default", () -> driver.shows("Restore 38 keys"));
+        driver.expect("the live leases", () -> driver.showsPartly("38 keys have leases that are still alive"));
         assertThat(cluster.traffic().takeRequests().stream().flatMap(request -> request.message().stream()))
                 .filteredOn(LeaseTimeToLiveRequest.class::isInstance)
                 .hasSize(20);
@@ -135,6 +138,39 @@ class RestoreLeasesWindowTest extends KitWindow {
         driver.click("#dialog-action");
         driver.expect("the lock", () -> get("/svc/lock").equals("l"));
         assertThat(leaseOf("/svc/lock")).isZero();
+    }
+
+    @Test
+    void deletedKeysOmitsReleasedLockWhoseLeaseIsAlive() {
+        put("/svc/config", "c");
+        long lease = putLeased("/svc/lock", "l");
+        cluster.deletePrefix("/svc/");
+        connect();
+
+        driver.choose(AppCommand.DELETED);
+        driver.click("Restore 1 key");
+        driver.expect("the restore", () -> get("/svc/config").equals("c"));
+        assertThat(cluster.entry("/svc/lock")).isEmpty();
+
+        driver.choose(AppCommand.DELETED);
+        driver.expect("the row", () -> driver.shows("/svc/lock\nFormer lease"));
+        driver.robot().clickOn(driver.label("/svc/lock\nFormer lease"));
+        driver.click("Restore 1 key");
+        driver.expect("the lock", () -> get("/svc/lock").equals("l"));
+        assertThat(leaseOf("/svc/lock")).isEqualTo(lease);
+    }
+
+    @Test
+    void enterInHistoryDoesNotTakeReleasedLockAgain() {
+        putLeased("/lock", "held");
+        connect();
+        driver.reveal("/lock");
+        cluster.delete("/lock");
+        driver.choose(AppCommand.HISTORY);
+
+        driver.expect("the warning", () -> driver.shows("Restore anyway"));
+        driver.press(KeyCode.ENTER);
+        assertThat(cluster.entry("/lock")).isEmpty();
     }
 
     @Test

@@ -68,8 +68,7 @@ class SafeDefaultsWindowTest extends KitWindow {
         driver.choose(AppCommand.COMPARE_WITH);
         driver.expect(
                 "the title",
-                () -> driver.showsPartly(
-                        "apply differences to " + wiring.window().title(source.cluster())));
+                () -> driver.showsPartly("Compare " + wiring.window().title(source.cluster())));
         driver.click("#dialog-cancel");
 
         driver.copyToOtherApi();

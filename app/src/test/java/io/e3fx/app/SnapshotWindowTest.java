@@ -63,7 +63,7 @@ class SnapshotWindowTest extends KitWindow {
         driver.click("#snapshot-restoreKeys");
         driver.expect(
                 "the preview",
-                () -> driver.shows("Restore 3 keys") && driver.shows("New lease, 1 h: its lease is gone"));
+                () -> driver.shows("Restore 2 keys") && driver.shows("New lease, 1 h: its lease is gone"));
         driver.click("#differences-LEASED");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
@@ -325,8 +325,8 @@ class SnapshotWindowTest extends KitWindow {
     private void compareWithTheCluster() {
         driver.click("#snapshot-compareWith");
         driver.click("#dialog-action");
-        driver.expect("the differences", () -> driver.shows("1 changed, 4 only here"));
-        assertThat(driver.isUsable("#dialog-action")).isFalse();
+        driver.expect("the differences", () -> driver.showsPartly("1 different, 4 only in "));
+        assertThat(driver.shows("Copy")).isTrue();
         closeDialog();
     }
 

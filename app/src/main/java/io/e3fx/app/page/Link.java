@@ -35,6 +35,15 @@ public sealed interface Link {
     /** A link to the preview that restores the keys of an earlier change, which has this name. */
     record RestoreChange(WrittenKeys keys, String name) implements Link {}
 
-    /** A link to a comparison that would change the cluster which opens it. The directories are as typed. */
-    record Compare(ShownCluster source, String sourceDirectory, String targetDirectory) implements Link {}
+    /**
+     * A link to a comparison that can change the cluster which opens it. The directories are as typed.
+     *
+     * @param isRestore whether the user has asked for that change, so that its rows are selected
+     */
+    record Compare(ShownCluster source, String sourceDirectory, String targetDirectory, boolean isRestore)
+            implements Link {
+        public Compare(ShownCluster source, String sourceDirectory, String targetDirectory) {
+            this(source, sourceDirectory, targetDirectory, false);
+        }
+    }
 }

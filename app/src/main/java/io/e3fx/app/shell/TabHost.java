@@ -108,7 +108,7 @@ final class TabHost extends WindowMessages implements PagesHost {
             if (cluster.source().isPast()) {
                 cluster.readLive();
             }
-            follow(cluster, new Link.Compare(snapshot, root, root));
+            follow(cluster, new Link.Compare(snapshot, root, root, /* isRestore= */ true));
         });
     }
 

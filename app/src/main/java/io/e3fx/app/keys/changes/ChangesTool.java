@@ -1,10 +1,12 @@
 package io.e3fx.app.keys.changes;
 
+import io.e3fx.app.keys.editor.DraftTransaction;
 import io.e3fx.app.keys.editor.DraftsView;
 import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.DraftsCopy;
 import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.Page;
@@ -105,7 +107,7 @@ public final class ChangesTool implements Tool {
                 openTab.andThen(_ -> commands.run(AppCommand.FOCUS_EDITOR)),
                 page.context().texts(),
                 page.scope());
-        BorderPane pane = new BorderPane(drafts, saveAllBar(commands), null, null, null);
+        BorderPane pane = new BorderPane(drafts, draftsBar(commands), null, null, null);
         pane.setMinHeight(0);
         StringProperty title = panes.add("drafts", page.text("drafts.title"), Icon.EDIT, pane);
         BooleanProperty hasDrafts = new SimpleBooleanProperty();
@@ -126,14 +128,27 @@ public final class ChangesTool implements Tool {
         });
     }
 
-    private Node saveAllBar(CommandTable commands) {
+    private Node draftsBar(CommandTable commands) {
         Button save = Nodes.button(
                 Icon.SAVE, page.text(AppCommand.SAVE_ALL.textKey()), () -> commands.run(AppCommand.SAVE_ALL));
         save.setId("drafts-save-all");
         Label note = Nodes.truncating(Nodes.label("", "footer-text"));
         note.textProperty().bind(commands.denialProperty(AppCommand.SAVE_ALL).map(denial -> denial.orElse("")));
-        Node bar = Nodes.row("tool-head", commands.bind(AppCommand.SAVE_ALL, Nodes.unshrinkable(save)), note);
-        return Nodes.shownWhen(bar, commands.offeredProperty(AppCommand.SAVE_ALL));
+        EditorViewModel editor = page.cluster().editor();
+        Button copy = Nodes.button(
+                Icon.COPY,
+                page.text("differences.copy"),
+                () -> DraftsCopy.copy(
+                        page, new DraftTransaction(editor, page.context().background())));
+        copy.setId("drafts-copy");
+        page.scope().watch(editor.draftKeysProperty(), keys -> copy.setDisable(keys.isEmpty()));
+        return Nodes.row(
+                "tool-head",
+                Nodes.shownWhen(
+                        commands.bind(AppCommand.SAVE_ALL, Nodes.unshrinkable(save)),
+                        commands.offeredProperty(AppCommand.SAVE_ALL)),
+                Nodes.unshrinkable(copy),
+                Nodes.shownWhen(note, commands.offeredProperty(AppCommand.SAVE_ALL)));
     }
 
     /**

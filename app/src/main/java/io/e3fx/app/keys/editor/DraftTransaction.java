@@ -8,6 +8,8 @@ import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.DiffReport;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
@@ -88,6 +90,20 @@ public final class DraftTransaction {
     public Subscription preview(Consumer<List<Preview>> done) {
         return background.runInterruptibly(
                 () -> drafts.stream().map(DraftTransaction::preview).toList(), done);
+    }
+
+    /** Words the drafts as a text for a review, in the background. */
+    public void report(String cluster, Texts texts, Consumer<DiffReport> done) {
+        background.run(() -> report(cluster, texts), done);
+    }
+
+    private DiffReport report(String cluster, Texts texts) {
+        DiffReport report = new DiffReport(texts.get("drafts.text.heading", cluster), drafts.size(), texts);
+        for (Draft draft : drafts) {
+            String base = Long.toString(draft.base().modRevision());
+            report.add(texts.get("drafts.text.key", draft.key(), base), draft.readableBase(), draft.readableText());
+        }
+        return report;
     }
 
     private static Preview preview(Draft draft) {

@@ -272,7 +272,12 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                         selectedLease(),
                         latestChange().isDelete() ? 0 : latestChange().node().lease())
                 : Optional.empty();
-        boolean needsConsent = lease.filter(RestoredLease::needsConsent).isPresent();
+        // The user has selected this version of an existing key, which stays on its own lease.
+        boolean keepsLease = isRestorable
+                && !latestChange().isDelete()
+                && latestChange().node().lease() == selectedLease();
+        boolean needsConsent =
+                !keepsLease && lease.filter(RestoredLease::needsConsent).isPresent();
         leaseNote.setText(lease.map(this::leaseText).orElse(""));
         Nodes.show(leaseNote, !leaseNote.getText().isEmpty());
         setDestructive(needsConsent);

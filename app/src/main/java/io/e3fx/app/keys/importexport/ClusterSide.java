@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.importexport;
 
+import io.e3fx.app.keys.operations.ComparedSides;
 import io.e3fx.app.keys.operations.KeyScope;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.operations.Preview;
@@ -38,19 +39,26 @@ import javafx.scene.control.TextField;
  */
 final class ClusterSide implements ComparisonSide {
 
+    /** What the user has compared with. It names the source's tab, and so does not outlive it in memory. */
+    record Choice(String sourceTitle, String sourceDirectory, String targetDirectory) {}
+
     private final ShownCluster currentCluster;
     private final PageHost host;
     private final Texts texts;
     private final ComboBox<ShownCluster> cluster = new ComboBox<>();
     private final TextField directory = new TextField();
     private final String initialTarget;
+    private final boolean isRestore;
+    private final Consumer<Choice> remember;
     private final Consumer<String> compareFile;
     private final Button swap;
     private final Button file;
     private boolean targetFollowsSource;
 
     /** Creates the side. {@code compareFile} opens the comparison of a file with the directory that it is given. */
-    ClusterSide(Page page, Link.Compare initial, Consumer<String> compareFile) {
+    ClusterSide(Page page, Link.Compare initial, Consumer<String> compareFile, Consumer<Choice> remember) {
+        this.remember = remember;
+        isRestore = initial.isRestore();
         this.compareFile = compareFile;
         Controls ui = page.controls("compare.with");
         swap = ui.button("swap", () -> {});
@@ -118,6 +126,7 @@ final class ClusterSide implements ComparisonSide {
     @Override
     public Optional<PreviewDialog.Source> source(TreePlanner planner, String targetDirectory, Scope scope) {
         ShownCluster there = cluster.getValue();
+        remember.accept(new Choice(host.title(there), directory.getText(), targetDirectory));
         Transfer.Route route = new Transfer.Route(
                 access(there).path(directory.getText()), access(currentCluster).path(targetDirectory));
         Plan.Kind kind = OperationCommands.copyKind(there.session(), currentCluster.session());
@@ -129,10 +138,31 @@ final class ClusterSide implements ComparisonSide {
     public String subject(String targetDirectory) {
         String title = host.title(cluster.getValue());
         String source = directory.getText().strip();
-        if (!source.equals(targetDirectory)) {
-            return title + " " + source + " \u2192 " + targetDirectory;
+        return title + " " + orRoot(source) + " \u2192 " + orRoot(targetDirectory);
+    }
+
+    private static String orRoot(String typed) {
+        return typed.isEmpty() ? TreePath.ROOT.toString() : typed;
+    }
+
+    /** Two directories of one cluster are named by their paths, and otherwise the clusters are. */
+    @Override
+    public Optional<ComparedSides> sides(String title, String targetDirectory) {
+        if (isRestore) {
+            return Optional.empty();
         }
-        return source.isEmpty() || source.equals(TreePath.ROOT.toString()) ? title : title + " " + source;
+        String here = orRoot(targetDirectory);
+        String there = orRoot(directory.getText().strip());
+        String otherTitle = host.title(cluster.getValue());
+        boolean isOneCluster = cluster.getValue().equals(currentCluster);
+        return Optional.of(new ComparedSides(
+                new ComparedSides.Side(isOneCluster ? here : title, title + " " + here),
+                new ComparedSides.Side(isOneCluster ? there : otherTitle, otherTitle + " " + there)));
+    }
+
+    @Override
+    public Texts words(Texts all) {
+        return all.variant(isRestore ? "restoring" : "looking");
     }
 
     @Override

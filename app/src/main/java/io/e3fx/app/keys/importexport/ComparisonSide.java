@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.importexport;
 
+import io.e3fx.app.keys.operations.ComparedSides;
 import io.e3fx.app.keys.operations.Preview;
 import io.e3fx.app.keys.operations.PreviewDialog;
 import io.e3fx.app.ui.Texts;
@@ -36,6 +37,20 @@ interface ComparisonSide {
      * title of the task that applies the differences.
      */
     String subject(String directory);
+
+    /** Names the source and the destination for a reader of the copied preview. */
+    default String describeSource(String directory) {
+        return subject(directory);
+    }
+
+    /**
+     * Names both sides if the user has asked only for a comparison, and not for an import or a restore.
+     *
+     * @param title the name of the destination's cluster
+     */
+    default Optional<ComparedSides> sides(String title, String directory) {
+        return Optional.empty();
+    }
 
     /** Returns the controls that appear between the fields and the differences. */
     default List<Node> options() {

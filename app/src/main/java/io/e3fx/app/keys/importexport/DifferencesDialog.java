@@ -1,9 +1,11 @@
 package io.e3fx.app.keys.importexport;
 
+import io.e3fx.app.keys.operations.ComparedSides;
 import io.e3fx.app.keys.operations.Preview;
 import io.e3fx.app.keys.operations.PreviewDialog;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.ui.Impact;
 import io.e3fx.client.EtcdException;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.formats.InvalidFileException;
@@ -55,7 +57,8 @@ final class DifferencesDialog extends PreviewDialog {
         super(
                 page.host().window(),
                 side.isFixed() ? Icon.REVERT : Icon.COPY,
-                page.text(side.name() + ".title", page.host().title(page.cluster())),
+                side.words(page.context().texts())
+                        .get(side.name() + ".title", page.host().title(page.cluster())),
                 Target.of(page),
                 side.words(page.context().texts()),
                 page.context());
@@ -80,7 +83,7 @@ final class DifferencesDialog extends PreviewDialog {
         addToForm(side.questions().toArray(Node[]::new));
         if (!page.session().isSnapshot()) {
             var denial = page.availability().denial(side.isFixed() ? Need.RESTORE : Need.DELETE);
-            denyWhen(isCurrent().flatMap(isCurrent -> isCurrent ? denial : null).orElse(Optional.empty()));
+            denyWhen(offersWrite().flatMap(writes -> writes ? denial : null).orElse(Optional.empty()));
         }
         directory.textProperty().subscribe((_, _) -> changed());
         widenForTable();
@@ -108,7 +111,28 @@ final class DifferencesDialog extends PreviewDialog {
     }
 
     private Optional<Source> source() {
-        return side.source(planner, directory.getText(), scope);
+        Optional<Source> source = side.source(planner, directory.getText(), scope);
+        Optional<ComparedSides> sides = sides();
+        if (sides.isEmpty()) {
+            return source;
+        }
+        return source.map(reader -> progress -> reader.read(progress).comparing(sides.get()));
+    }
+
+    private Optional<ComparedSides> sides() {
+        return side.sides(page.host().title(page.cluster()), directory.getText().strip());
+    }
+
+    @Override
+    protected Impact impactOfReading() {
+        return sides().isPresent() ? Impact.NONE : super.impactOfReading();
+    }
+
+    @Override
+    protected String subject() {
+        return sides().isPresent()
+                ? ""
+                : side.describeSource(directory.getText().strip());
     }
 
     @Override

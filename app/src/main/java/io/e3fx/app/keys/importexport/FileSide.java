@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.importexport;
 
+import io.e3fx.app.keys.operations.ComparedSides;
 import io.e3fx.app.keys.operations.Preview;
 import io.e3fx.app.keys.operations.PreviewDialog;
 import io.e3fx.app.keys.tree.Children;
@@ -238,7 +239,7 @@ final class FileSide implements ComparisonSide {
 
     @Override
     public Texts words(Texts all) {
-        return storeAsKeys.isPresent() ? all.variant("import") : all;
+        return storeAsKeys.isPresent() ? all.variant("import") : all.variant("looking");
     }
 
     @Override
@@ -358,6 +359,17 @@ final class FileSide implements ComparisonSide {
         String name =
                 pathField.path().map(file -> file.getFileName() + " \u2192 ").orElse("");
         return storeAsKeys.isPresent() ? target : name + target;
+    }
+
+    @Override
+    public Optional<ComparedSides> sides(String title, String directory) {
+        if (storeAsKeys.isPresent()) {
+            return Optional.empty();
+        }
+        String file =
+                pathField.path().map(Path::getFileName).map(Path::toString).orElse(texts.get("compare.file.pasted"));
+        return Optional.of(new ComparedSides(
+                new ComparedSides.Side(title, (title + " " + directory).strip()), new ComparedSides.Side(file, file)));
     }
 
     @Override

@@ -47,6 +47,7 @@ public final class ImportExportTool implements Tool {
     private final OperationCommands operations;
     private final Supplier<ObservedCluster> members;
     private final Latest copying;
+    private Optional<ClusterSide.Choice> lastComparison = Optional.empty();
 
     public static <M> Feature<M> feature(
             Function<M, UndoViewModel> changes,
@@ -255,20 +256,38 @@ public final class ImportExportTool implements Tool {
         }
     }
 
-    /** Preselects another tab's keyspace of the same API, if one is open. */
+    /** Preselects the last source if its tab is still open, and with it the last directory if the destination is the same. */
     private void compare() {
+        String directory = KeyScope.of(page.cluster().selection()).directory().toString();
+        Optional<ShownCluster> last = lastComparison.flatMap(choice -> page.host().clusters().stream()
+                .filter(other -> page.host().title(other).equals(choice.sourceTitle()))
+                .findFirst());
+        Optional<String> lastDirectory = lastComparison
+                .filter(choice -> choice.targetDirectory().equals(directory))
+                .map(ClusterSide.Choice::sourceDirectory);
+        if (last.isPresent() && lastDirectory.isPresent()) {
+            compare(new Link.Compare(last.get(), lastDirectory.get(), directory));
+            return;
+        }
+        ShownCluster source =
+                last.filter(other -> !other.equals(page.cluster())).orElseGet(this::otherKeyspace);
+        compare(new Link.Compare(source, directory, directory));
+    }
+
+    /** Returns another tab's keyspace of the same API, or this one if none is open. */
+    private ShownCluster otherKeyspace() {
         boolean hasTextPaths = page.session().access().has(Trait.TEXT_PATHS);
-        ShownCluster source = page.host().clusters().stream()
+        return page.host().clusters().stream()
                 .filter(other -> !other.equals(page.cluster()))
                 .filter(other -> other.session().access().has(Trait.TEXT_PATHS) == hasTextPaths)
                 .findFirst()
                 .orElse(page.cluster());
-        String directory = KeyScope.of(page.cluster().selection()).directory().toString();
-        compare(new Link.Compare(source, directory, directory));
     }
 
     private DifferencesDialog compare(Link.Compare sides) {
-        return show(new ClusterSide(page, sides, this::compareFile), Scope.BOTH, Activity.COMPARE);
+        ClusterSide side =
+                new ClusterSide(page, sides, this::compareFile, choice -> lastComparison = Optional.of(choice));
+        return show(side, Scope.BOTH, Activity.COMPARE);
     }
 
     private DifferencesDialog show(ComparisonSide side, Scope scope, Activity activity) {

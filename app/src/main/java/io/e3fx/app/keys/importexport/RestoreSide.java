@@ -113,6 +113,11 @@ final class RestoreSide implements ComparisonSide {
     }
 
     @Override
+    public String describeSource(String directory) {
+        return sourceName + " \u2192 " + to.getText();
+    }
+
+    @Override
     public boolean isFixed() {
         return true;
     }

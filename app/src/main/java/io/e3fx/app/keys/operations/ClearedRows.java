@@ -9,16 +9,27 @@ import javafx.beans.property.SimpleObjectProperty;
  * modified. Confined to the FX thread.
  */
 public final class ClearedRows extends SimpleObjectProperty<BitSet> {
+    private final BitSet decided = new BitSet();
+
     public ClearedRows() {
         super(new BitSet());
     }
 
     public void toggle(int row) {
+        decided.set(row);
         change(next -> next.flip(row));
     }
 
     public void select(BitSet some, boolean isSelected) {
+        decided.or(some);
         change(isSelected ? next -> next.andNot(some) : next -> next.or(some));
+    }
+
+    /** Returns the rows that the user has selected or cleared since the last call. */
+    BitSet takeDecided() {
+        BitSet rows = (BitSet) decided.clone();
+        decided.clear();
+        return rows;
     }
 
     private void change(Consumer<BitSet> change) {

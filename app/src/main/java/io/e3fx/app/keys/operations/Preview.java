@@ -20,29 +20,51 @@ import java.util.stream.Stream;
  * @param note what the user should know about the source; may be empty
  * @param rowNotes what the user should know about single rows
  * @param doubtful the rows that the source does not vouch for. They form a group that is cleared at first.
+ * @param sides present in a comparison, which describes its rows instead of ordering changes, and selects none of them
  */
-public record Preview(Differences differences, String note, Map<Integer, String> rowNotes, BitSet doubtful) {
+public record Preview(
+        Differences differences,
+        String note,
+        Map<Integer, String> rowNotes,
+        BitSet doubtful,
+        Optional<ComparedSides> sides) {
     /** The rows that one check box selects. A row is in at most one group. */
     enum Group {
         CREATE,
         OVERWRITE,
         DELETE,
         DOUBTFUL,
-        LEASED
+        LEASED;
+
+        /** Whether the rows are ordinary differences, which need no second look. */
+        boolean isPlain() {
+            return this != DOUBTFUL && this != LEASED;
+        }
     }
 
     public Preview(Differences differences, String note) {
         this(differences, note, Map.of(), new BitSet());
     }
 
+    public Preview(Differences differences, String note, Map<Integer, String> rowNotes, BitSet doubtful) {
+        this(differences, note, rowNotes, doubtful, Optional.empty());
+    }
+
+    public Preview comparing(ComparedSides both) {
+        return new Preview(differences, note, rowNotes, doubtful, Optional.of(both));
+    }
+
     Preview withEdits(Collection<ValueEdit> edits) {
-        return new Preview(differences.withEdits(edits), note, rowNotes, doubtful);
+        return new Preview(differences.withEdits(edits), note, rowNotes, doubtful, sides);
     }
 
     /** Returns the rows that are cleared at first. */
     BitSet optionalRows() {
         BitSet rows = differences.optionalRows();
         rows.or(doubtful);
+        if (sides.isPresent()) {
+            rows.set(0, differences.list().size());
+        }
         return rows;
     }
 

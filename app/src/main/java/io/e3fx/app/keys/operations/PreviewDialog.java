@@ -3,6 +3,7 @@ package io.e3fx.app.keys.operations;
 import io.e3fx.app.keys.operations.PreviewModel.Found;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Latest;
@@ -16,9 +17,12 @@ import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.ReadProgress;
+import java.util.BitSet;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -66,27 +70,40 @@ public abstract class PreviewDialog extends RequestDialog {
     private final Texts texts;
     private final Target target;
     private final PreviewModel model;
+    private final PreviewLines words;
+    private final String title;
     private final Latest reading;
+    private final Latest copying;
     private final ObjectProperty<State> state = new SimpleObjectProperty<>(State.OUTDATED);
+    private final BooleanProperty offersWrite = new SimpleBooleanProperty();
     private final VBox form = Nodes.column("plan");
     private final Label status;
     private final Button findMore;
+    private final Node copy;
     private Optional<PreviewPane> pane = Optional.empty();
     private long readCount;
 
+    /** Whether a comparison is shown, and no row is selected. */
+    private boolean onlyLooks;
+
     /** Creates the dialog. A {@linkplain Texts#variant variant} of the texts gives the preview the command's words. */
     @SuppressWarnings("this-escape")
-    protected PreviewDialog(Window owner, Icon icon, String title, Target target, Texts words, PageContext context) {
-        super(owner, icon, title, words.get("differences.look"), words.get("cancel"));
+    protected PreviewDialog(Window owner, Icon icon, String title, Target target, Texts variant, PageContext context) {
+        super(owner, icon, title, variant.get("differences.look"), variant.get("cancel"));
         this.context = context;
         this.target = target;
-        texts = words.variant("preview");
+        this.title = title;
+        texts = variant.variant("preview");
+        words = new PreviewLines(texts, target.separator(), context.choices().encryption(), target.isReadOnly());
+        copying = new Latest(context.background());
         model = new PreviewModel(context.background());
         reading = new Latest(context.background());
         Controls ui = new Controls(texts, "differences");
         status = ui.label("status", "dialog-sentence");
         findMore = ui.button("find", () -> {});
         Nodes.show(findMore, false);
+        copy = ui.id("copy", addButton(ui.text("copy"), this::copyText));
+        Nodes.show(copy, false);
         writesThrough(context.background().gate(), Impact.NONE);
         append(form, status);
         VBox.setVgrow(content(), Priority.ALWAYS);
@@ -100,6 +117,7 @@ public abstract class PreviewDialog extends RequestDialog {
         onClosed(() -> {
             selection.unsubscribe();
             reading.cancel();
+            copying.cancel();
             pane.ifPresent(PreviewPane::close);
             model.close();
         });
@@ -110,6 +128,11 @@ public abstract class PreviewDialog extends RequestDialog {
 
     /** Runs the accepted plan, which it must close. The dialog is closed by then. */
     protected abstract void start(Plan plan);
+
+    /** Says what the preview is about, for a reader of its text who does not see the form; may be empty. */
+    protected String subject() {
+        return "";
+    }
 
     /** Runs when a preview has been read, before it is shown. Returns whether it has taken over that preview. */
     protected boolean onRead(Preview preview, RestoreHazards hazards) {
@@ -164,8 +187,9 @@ public abstract class PreviewDialog extends RequestDialog {
         return state.map(now -> now == State.READING);
     }
 
-    protected final ObservableValue<Boolean> isCurrent() {
-        return state.map(now -> now == State.CURRENT);
+    /** Whether the action writes, or would once a row is selected. Otherwise it reads, or copies a comparison. */
+    protected final ObservableValue<Boolean> offersWrite() {
+        return offersWrite;
     }
 
     /** Notes that the form has changed, and cancels any read. */
@@ -222,14 +246,13 @@ public abstract class PreviewDialog extends RequestDialog {
         show.accept(found);
         if (pane.isEmpty()) {
             addPane();
+            update("");
         }
         focusAfterReading().ifPresent(this::focus);
     }
 
     /** From now on the dialog has a fixed height, and only the pane scrolls. */
     private void addPane() {
-        PreviewLines words =
-                new PreviewLines(texts, target.separator(), context.choices().encryption(), target.isReadOnly());
         PreviewPane added = new PreviewPane(model, words, findMore, context);
         pane = Optional.of(added);
 
@@ -246,27 +269,65 @@ public abstract class PreviewDialog extends RequestDialog {
         boolean offersPlan = state.get() == State.CURRENT && !target.isReadOnly();
         Optional<Plan> plan = offersPlan ? model.plan() : Optional.empty();
         KeyTally selected = plan.map(Plan::tally).orElse(KeyTally.NONE);
-        status.setText(
-                state.get() == State.READING
-                        ? texts.get("transfer.reading")
-                        : plan.map(it -> PlanWarnings.atomicity(it, texts)).orElse(""));
+        boolean isCurrent = state.get() == State.CURRENT;
+        onlyLooks = isCurrent && sides().isPresent() && plan.isEmpty();
+        offersWrite.set(isCurrent && !onlyLooks);
+        copying.cancel();
+        Nodes.show(copy, pane.isPresent() && !onlyLooks);
+        copy.setDisable(!isCurrent);
+        status.setText(statusText(plan));
         setDestructive(selected.isDestructive());
         if (!target.isReadOnly()) {
             setImpact(plan.isPresent() ? Impact.of(selected) : impactOfReading());
+        }
+        if (onlyLooks) {
+            action().setText(texts.get("differences.copy.main"));
+            return;
         }
         action().setText(offersPlan ? actionText(selected) : texts.get("differences.look"));
         action().setDisable(state.get() != State.OUTDATED && plan.isEmpty());
     }
 
+    private Optional<ComparedSides> sides() {
+        return model.editedProperty().get().flatMap(Preview::sides);
+    }
+
+    private String statusText(Optional<Plan> plan) {
+        if (state.get() == State.READING) {
+            return texts.get("transfer.reading");
+        }
+        boolean maySelect = !target.isReadOnly()
+                && model.editedProperty().get().filter(Preview::hasChanges).isPresent();
+        return texts.join(
+                sides().filter(_ -> maySelect)
+                        .map(both -> both.text("direction", texts))
+                        .orElse(""),
+                plan.map(it -> PlanWarnings.atomicity(it, texts)).orElse(""));
+    }
+
+    private void copyText() {
+        Preview preview = model.editedProperty().get().orElseThrow();
+        BitSet cleared = model.cleared().get();
+        String heading = subject().isEmpty() ? title : title + "\n" + subject();
+        copying.run(() -> PreviewText.of(heading, preview, cleared, words), copied -> {
+            ClipboardText.copy(copied.text());
+            status.setText(texts.join(texts.get("differences.copied"), copied.omission()));
+        });
+    }
+
     @Override
     protected final boolean validate() {
-        return state.get() != State.CURRENT || pane.orElseThrow().mayWrite(this::showError);
+        return !offersWrite.get() || pane.orElseThrow().mayWrite(this::showError);
     }
 
     @Override
     protected final void send() {
         if (state.get() != State.CURRENT) {
             preview();
+            return;
+        }
+        if (onlyLooks) {
+            copyText();
             return;
         }
         model.takePlan().ifPresent(plan -> {

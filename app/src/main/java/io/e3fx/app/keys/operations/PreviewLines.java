@@ -2,6 +2,7 @@ package io.e3fx.app.keys.operations;
 
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.keys.changes.ChangeTexts;
+import io.e3fx.app.keys.operations.Preview.Group;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ChangeSummaries;
@@ -14,13 +15,15 @@ import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Words the rows of a preview. Immutable. */
 record PreviewLines(Texts texts, char separator, EncryptionKeys encryption, boolean isReadOnly) {
     /** The texts of a row, without its values, which may be large. */
-    record Line(int row, Kind kind, String key, String change, String note) {}
+    record Line(int row, Kind kind, String kindText, String key, String change, String note) {}
 
     /** Blocks. */
     Line read(Preview preview, int row, boolean isEdited) {
@@ -28,12 +31,45 @@ record PreviewLines(Texts texts, char separator, EncryptionKeys encryption, bool
         return new Line(
                 row,
                 difference.kind(),
+                kind(preview, difference.kind()),
                 difference.key().toString(separator),
                 (isEdited ? texts.get("preview.mark") + "   " : "") + change(preview, row, difference),
-                isReadOnly || difference.kind() == Kind.BLOCKED ? "" : notes(preview, row, difference));
+                difference.kind() == Kind.BLOCKED ? "" : notes(preview, row, difference));
     }
 
-    private String notes(Preview preview, int row, KeyDifference difference) {
+    /** Says what a row changes or, in a comparison, how its sides differ. */
+    String kind(Preview preview, Kind kind) {
+        return preview.sides()
+                .filter(_ -> kind.isApplicable())
+                .map(sides -> sides.text(kind.name(), texts))
+                .orElseGet(() -> texts.get("differences." + kind));
+    }
+
+    String group(Preview preview, Group group, int count) {
+        return preview.sides()
+                .filter(_ -> group.isPlain())
+                .map(sides -> sides.text("group." + group, count, texts))
+                .orElseGet(() -> texts.get("differences.group." + group, count));
+    }
+
+    /** Counts the differences of each kind, where there are no groups to select. */
+    List<String> counts(Preview preview) {
+        Map<Group, Kind> kinds = new EnumMap<>(
+                Map.of(Group.CREATE, Kind.NEW, Group.OVERWRITE, Kind.CHANGED, Group.DELETE, Kind.ONLY_IN_TARGET));
+        List<String> counts = new ArrayList<>();
+        kinds.forEach((group, kind) -> {
+            if (preview.count(kind) > 0) {
+                counts.add(group(preview, group, preview.count(kind)));
+            }
+        });
+        return counts;
+    }
+
+    /** Says what to know before selecting a row. */
+    String notes(Preview preview, int row, KeyDifference difference) {
+        if (isReadOnly) {
+            return "";
+        }
         Plan plan = preview.differences().plan();
         List<String> notes = new ArrayList<>();
         if (difference.lease().isPresent()) {
@@ -92,7 +128,7 @@ record PreviewLines(Texts texts, char separator, EncryptionKeys encryption, bool
         return showsTtl && key.expires() ? text + " (" + expiry(key) + ")" : text;
     }
 
-    private ChangeSummaries.Values values(KeyDifference row) {
+    ChangeSummaries.Values values(KeyDifference row) {
         return new ChangeSummaries.Values(value(row.current()), value(row.wanted())).decrypted(row.key(), encryption);
     }
 

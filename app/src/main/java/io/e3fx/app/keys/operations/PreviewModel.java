@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.operations;
 
 import io.e3fx.app.keys.operations.Preview.Group;
+import io.e3fx.app.keys.operations.RowKeys.KeySet;
 import io.e3fx.app.ui.Background;
 import io.e3fx.keyspace.disk.LazyList;
 import io.e3fx.keyspace.kubernetes.RestoreHazards;
@@ -13,7 +14,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -28,6 +28,7 @@ final class PreviewModel implements AutoCloseable {
     record Found(
             Preview preview,
             List<Integer> rows,
+            RowKeys keys,
             int layoutCount,
             Optional<Blocked> firstBlocker,
             RestoreHazards hazards) {
@@ -35,10 +36,12 @@ final class PreviewModel implements AutoCloseable {
         static Found of(Preview preview, RestoreHazards.Check hazards) throws InterruptedException {
             Differences differences = preview.differences();
             int blocked = differences.rows(Kind.BLOCKED).nextSetBit(0);
+            int layoutCount = preview.countLayouts();
             return new Found(
                     preview,
                     LazyList.of(preview.rowsInOrder(), row -> row),
-                    preview.countLayouts(),
+                    new RowKeys(differences),
+                    layoutCount,
                     blocked < 0 ? Optional.empty() : differences.get(blocked).blocker(),
                     hazards.of(differences.plan()));
         }
@@ -52,6 +55,9 @@ final class PreviewModel implements AutoCloseable {
 
     /** The edited rows that were cleared until their first edit. */
     private final BitSet selectedByEdit = new BitSet();
+
+    /** What the user has cleared in the earlier previews of this dialog. */
+    private KeySet clearedKeys = KeySet.EMPTY;
 
     private boolean isTaken;
 
@@ -77,31 +83,43 @@ final class PreviewModel implements AutoCloseable {
         return edited.getReadOnlyProperty();
     }
 
-    /** Replaces the preview, and starts with its default selection. */
+    /** Replaces the preview. It starts with its default selection, without any key that the user has cleared. */
     void show(Optional<Found> next) {
+        found.get().ifPresent(this::rememberClearedKeys);
         close();
         selectedByEdit.clear();
         edited.set(next.map(Found::preview));
-        cleared.set(next.map(now -> now.preview().optionalRows()).orElseGet(BitSet::new));
+        cleared.set(next.map(this::clearedAtFirst).orElseGet(BitSet::new));
         found.set(next);
     }
 
-    /** Shows the same source with the keys that it lacks. The selection stays, unless a put has changed its group. */
+    private void rememberClearedKeys(Found shown) {
+        BitSet decided = cleared.takeDecided();
+        KeySet others = clearedKeys.minus(shown.keys().keysOf(decided));
+        decided.and(cleared.get());
+        clearedKeys = others.plus(shown.keys().keysOf(decided));
+    }
+
+    private BitSet clearedAtFirst(Found next) {
+        BitSet rows = next.preview().optionalRows();
+        rows.or(next.keys().rowsOf(clearedKeys));
+        return rows;
+    }
+
+    /** Shows the same source with the keys that it lacks. A key that the user has selected stays so, unless its group changes. */
     void extend(Found next) {
-        Preview before = edited.get().orElseThrow();
-        int putCount = before.differences().plan().keyCount();
-        BitSet clearedPuts = cleared.get().get(0, putCount);
-        boolean hasSamePuts = putCount == next.preview().differences().plan().keyCount()
-                && Stream.of(Group.values())
-                        .allMatch(group ->
-                                next.preview().rows(group).get(0, putCount).equals(before.rows(group)));
-        show(Optional.of(next));
-        if (hasSamePuts) {
-            BitSet rows = next.preview().optionalRows();
-            rows.clear(0, putCount);
-            rows.or(clearedPuts);
-            cleared.set(rows);
+        Found before = found.get().orElseThrow();
+        BitSet stillSelected = new BitSet();
+        for (Group group : Group.values()) {
+            BitSet selected = before.preview().rows(group);
+            selected.and(before.preview().optionalRows());
+            selected.andNot(cleared.get());
+            BitSet rows = next.keys().rowsOf(before.keys().keysOf(selected));
+            rows.and(next.preview().rows(group));
+            stillSelected.or(rows);
         }
+        show(Optional.of(next));
+        cleared.select(stillSelected, true);
     }
 
     /** An edit selects its row, unless that would change a lease, and discarding the edit clears the row again. */

@@ -33,7 +33,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
@@ -47,11 +49,16 @@ import javafx.scene.layout.VBox;
 final class PreviewPane extends VBox implements AutoCloseable {
     private record Edited(Preview preview, Set<Integer> rows) {}
 
+    private static final double KIND_WIDTH = 125;
+    private static final double SIDE_WIDTH = 230;
+    private static final double SIDES_VALUE_WIDTH = 400;
+
     private final PreviewModel model;
     private final PreviewLines words;
     private final Background background;
     private final Controls ui;
     private final Map<Group, CheckBox> groups = new EnumMap<>(Group.class);
+    private final Button selectAll;
     private final ToggleButton identical;
     private final Label summary;
     private final Label warnings;
@@ -82,17 +89,18 @@ final class PreviewPane extends VBox implements AutoCloseable {
             groups.put(group, box);
             totals.getChildren().add(box);
         }
+        selectAll = ui.id("selectAll", Nodes.button("", this::selectPlainGroups, Styles.SMALL));
         identical = ui.id("identical", new ToggleButton());
         identical.getStyleClass().addAll(Styles.SMALL, Styles.FLAT);
         identical.setOnAction(_ -> model.foundProperty().get().ifPresent(this::listRows));
         summary = ui.label("summary", "dialog-sentence");
-        totals.getChildren().addAll(findMore, identical, summary);
+        totals.getChildren().addAll(selectAll, findMore, identical, summary);
         warnings = ui.label("warnings", "dialog-sentence");
         onlyRow = ui.label("row", "field-name");
         hazards = new HazardsView(ui.texts());
         losses = new LossesView(ui.texts());
         table = ui.<Integer>table("table", "accessible")
-                .column("kind", 125, text(line -> ui.text(line.kind().name())), this::drawKind)
+                .column("kind", KIND_WIDTH, text(Line::kindText), this::drawKind)
                 .keyColumn("key", 220, text(Line::key))
                 .column("value", 270, text(Line::change), PreviewPane::explain)
                 .column("note", 300, text(Line::note), PreviewPane::explain);
@@ -121,16 +129,43 @@ final class PreviewPane extends VBox implements AutoCloseable {
 
     private void show(Found found) {
         Differences differences = found.preview().differences();
-        Plan plan = differences.plan();
         hazards.show(found.hazards());
         losses.show(differences.losses());
-        boolean hasNotes = plan.hasRestoredLeases()
-                || !differences.leasedRows().isEmpty()
+        boolean hasNotes = !differences.leasedRows().isEmpty()
                 || !differences.doubtfulRows().isEmpty()
                 || !found.preview().rowNotes().isEmpty();
         table.getColumns().getLast().setVisible(hasNotes && !words.isReadOnly());
+        found.preview().sides().ifPresent(this::nameSides);
         showCounts(found, found.preview());
         listRows(found);
+    }
+
+    private void nameSides(ComparedSides sides) {
+        table.getColumns().getFirst().setText(sides.text("column.kind", ui.texts()));
+        table.getColumns().getFirst().setPrefWidth(SIDE_WIDTH);
+        table.getColumns().get(2).setPrefWidth(SIDES_VALUE_WIDTH);
+        table.getColumns().get(2).setText(sides.text("column.value", ui.texts()));
+        value.nameSides(sides);
+    }
+
+    private void selectPlainGroups() {
+        Stream.of(Group.values()).filter(Group::isPlain).forEach(group -> model.select(group, true));
+    }
+
+    /** A comparison selects nothing, so one click selects what any other preview would, and the deletes. */
+    private void offerSelectAll(Preview preview) {
+        int plainGroups = 0;
+        int otherRows = 0;
+        for (Group group : Group.values()) {
+            int count = preview.rows(group).cardinality();
+            if (!group.isPlain()) {
+                otherRows += count;
+            } else if (count > 0) {
+                plainGroups++;
+            }
+        }
+        selectAll.setText(ui.text("selectAll", otherRows));
+        Nodes.show(selectAll, preview.sides().isPresent() && plainGroups > 1 && !words.isReadOnly());
     }
 
     /** A single row needs no table, and is listed even if it is identical. */
@@ -184,11 +219,10 @@ final class PreviewPane extends VBox implements AutoCloseable {
         Nodes.show(identical, sameCount > 0);
         // An edited row must stay in view.
         identical.setDisable(!model.edits().isEmpty() || found.rows().size() == 1);
+        offerSelectAll(preview);
         List<String> counts = new ArrayList<>();
-        for (Kind kind : Kind.values()) {
-            if (words.isReadOnly() && kind.isApplicable() && preview.count(kind) > 0) {
-                counts.add(ui.text("count." + kind, preview.count(kind)));
-            }
+        if (words.isReadOnly()) {
+            counts.addAll(words.counts(preview));
         }
         // The edited values are not examined for differences in layout.
         if (found.layoutCount() > 0 && model.edits().isEmpty()) {
@@ -200,7 +234,7 @@ final class PreviewPane extends VBox implements AutoCloseable {
                 .ifPresent(reason -> counts.add(ui.text("count.BLOCKED", skipped.cardinality(), reason)));
         long bytes =
                 preview.differences().plan().with(OnExisting.OVERWRITE).size().bytes();
-        if (bytes > 0 && !words.isReadOnly()) {
+        if (bytes > 0 && preview.sides().isEmpty()) {
             counts.add(Sizes.text(bytes));
         }
         summary.setText(String.join(ui.text("counts.between"), counts));
@@ -213,7 +247,7 @@ final class PreviewPane extends VBox implements AutoCloseable {
                     BitSet rows = preview.rows(group);
                     int count = rows.cardinality();
                     rows.andNot(model.cleared().get());
-                    box.setText(ui.text("group." + group, count));
+                    box.setText(words.group(preview, group, count));
                     box.setSelected(rows.cardinality() == count);
                     box.setIndeterminate(!box.isSelected() && !rows.isEmpty());
                     Nodes.show(box, count > 0 && !words.isReadOnly());

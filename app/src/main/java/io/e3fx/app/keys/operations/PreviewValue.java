@@ -60,6 +60,7 @@ public final class PreviewValue extends VBox implements AutoCloseable {
     private final Set<ValueEdit> warnedAsDeselected = new HashSet<>();
     private Optional<Shown> shown = Optional.empty();
     private char separator = TreePath.SLASH;
+    private Optional<ComparedSides> sides = Optional.empty();
     private boolean prefersValue;
 
     /** Creates the view without a row. */
@@ -86,6 +87,16 @@ public final class PreviewValue extends VBox implements AutoCloseable {
                 .subscribe((_, _) -> context.background().mailbox().post(this::updateEditable)));
         subscriptions.add(edits.editsProperty().subscribe((_, _) -> showStatus()));
         clear();
+    }
+
+    /** Names the sides of a comparison in the titles, instead of a current and a new value. */
+    void nameSides(ComparedSides both) {
+        sides = Optional.of(both);
+    }
+
+    private String title(String name, String otherwise, TreePath key) {
+        return sides.map(both -> both.text(name, key, context.texts()))
+                .orElseGet(() -> context.texts().get(otherwise, key));
     }
 
     public void clear() {
@@ -143,7 +154,7 @@ public final class PreviewValue extends VBox implements AutoCloseable {
     private void compare(TreePath key, Optional<KeyEntry> before, Bytes after) {
         Bytes old = before.flatMap(KeyEntry::value).orElse(Bytes.EMPTY);
         comparison.show(
-                context.texts().get("differences.compare", key),
+                title("diff", "differences.compare", key),
                 new ChangeSummaries.Values(old, after)
                         .decrypted(key.key(), context.choices().encryption()));
         showParts(true, false);
@@ -177,7 +188,8 @@ public final class PreviewValue extends VBox implements AutoCloseable {
             boolean hasCharset = !editor.selectedCharset(now.key()).equals(StandardCharsets.UTF_8);
             boolean isEditable = now.mayEdit() && (kind == ByteKind.TEXT || (kind == ByteKind.OTHER && hasCharset));
             editor.setEditable(isEditable);
-            title.setText(ui.text(isEditable ? "editable" : "value", now.key()));
+            String name = isEditable ? "editable" : "value";
+            title.setText(title(name, "preview." + name, now.key()));
         });
     }
 

@@ -33,6 +33,7 @@ public final class RestoredLeaseTexts {
         return texts.join(
                 texts.ifAny("restore.warning.permanent", keys.permanent()),
                 texts.ifAny("restore.warning.replaced", keys.replaced()),
-                texts.ifAny("restore.warning.taken", keys.taken()));
+                texts.ifAny("restore.warning.taken", keys.taken()),
+                texts.ifAny("restore.warning.alive", keys.alive()));
     }
 }

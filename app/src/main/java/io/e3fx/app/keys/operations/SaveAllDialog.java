@@ -8,6 +8,7 @@ import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.DraftsCopy;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Controls;
@@ -84,6 +85,7 @@ public final class SaveAllDialog extends RequestDialog {
         warning = ui.label("warning", "field-problem");
         append(message(ui.text("sentence")), warning, table, comparison);
         addStyleClass("save-all-dialog");
+        ui.id("copy", addButton(page.text("differences.copy"), () -> DraftsCopy.copy(page, transaction)));
         writesThrough(page.gate(), Impact.ofKeys(transaction.keys().size()));
         denyWhen(page.availability().denial(Availability.Need.PUT));
         action().setDisable(true);

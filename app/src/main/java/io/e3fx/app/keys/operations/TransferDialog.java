@@ -307,6 +307,15 @@ final class TransferDialog extends PreviewDialog {
     }
 
     @Override
+    protected String subject() {
+        return request.clusters().map(both -> both.source() + " ").orElse("")
+                + KeyScope.names(request.sources(), context.texts())
+                + " \u2192 "
+                + request.clusters().map(both -> both.target() + " ").orElse("")
+                + destination.getText();
+    }
+
+    @Override
     protected boolean onRead(Preview preview, RestoreHazards hazards) {
         Plan plan = preview.differences().plan();
         if (mayRunUnseen && plan.canSkipPreview() && hazards.isEmpty()) {

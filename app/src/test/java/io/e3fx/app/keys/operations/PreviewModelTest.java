@@ -108,6 +108,36 @@ class PreviewModelTest {
     }
 
     @Test
+    void findingMoreKeysKeepsASelectedLeasedKey() throws Exception {
+        there.put("/leased", "new");
+        here.cluster().put("/leased", "old", here.cluster().grantLease(Duration.ofHours(1)));
+        model.show(Optional.of(compare(Scope.SOURCE_ONLY)));
+        model.select(Group.LEASED, true);
+        there.put("/earlier", "1");
+        model.extend(compare(Scope.BOTH));
+        assertThat(selection()).isEqualTo("Create 1 key, update 1 key");
+    }
+
+    @Test
+    void keyStaysClearedUntilTheUserSelectsItEvenIfAPreviewLacksIt() throws Exception {
+        there.put("/cleared", "1");
+        model.show(Optional.of(compare(Scope.BOTH)));
+        model.select(Group.CREATE, false);
+        there.cluster().delete("/cleared");
+        there.put("/another", "1");
+        model.show(Optional.of(compare(Scope.BOTH)));
+        there.put("/cleared", "1");
+        model.show(Optional.of(compare(Scope.BOTH)));
+        assertThat(model.plan().orElseThrow().puts())
+                .extracting(PlanItem::target)
+                .containsExactly(Key.of("/another"));
+
+        model.select(Group.CREATE, true);
+        model.show(Optional.of(compare(Scope.BOTH)));
+        assertThat(selection()).isEqualTo("Create 2 keys");
+    }
+
+    @Test
     void copyKeepsEmptyV2DirectoriesAndSkipsExistingKeys() throws Exception {
         here.use(ApiVersion.V2);
         List.of("/a/new", "/a/taken").forEach(key -> here.put(key, "1"));

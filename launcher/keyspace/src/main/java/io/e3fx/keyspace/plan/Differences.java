@@ -210,7 +210,7 @@ public final class Differences implements AutoCloseable {
         return rows;
     }
 
-    /** Returns the rows that change a key's lease, restore a key whose lease is gone, or delete a key that has one. */
+    /** Returns the rows that change a key's lease, restore a key that has or had one, or delete a key that has one. */
     public BitSet leasedRows() {
         BitSet rows = plan.rowsNeedingConsent();
         rows.or(extras.leasedRows());

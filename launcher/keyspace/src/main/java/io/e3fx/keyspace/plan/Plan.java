@@ -180,6 +180,10 @@ public final class Plan implements AutoCloseable {
                 : new Plan(origin, puts.replacing(replaced), deletes, onExisting, files, modifiedRows);
     }
 
+    public boolean isEdited(int row) {
+        return puts.index().has(row, Mark.EDITED);
+    }
+
     /** Counts the puts whose values the user has changed. */
     public int editedCount() {
         return puts.rows(Mark.EDITED).cardinality();
@@ -365,27 +369,25 @@ public final class Plan implements AutoCloseable {
         return origin.restoredLease(item, liveLeases());
     }
 
-    public boolean hasRestoredLeases() {
-        return count(Mark.RESTORED_LEASE) > 0;
-    }
-
     public int changedLeaseCount() {
         return count(Mark.CHANGES_LEASE);
     }
 
     /**
-     * Returns the rows that no preview may preselect: those that change a lease, or restore a
-     * key whose lease is gone.
+     * Returns the rows that no preview may preselect: those that change a lease, or restore a key that has or had one.
      */
     public BitSet rowsNeedingConsent() {
         BitSet rows = puts.rows(Mark.CHANGES_LEASE);
-        rows.or(puts.rows(Mark.LEASE_DROPPED));
-        rows.or(puts.rows(Mark.LEASE_REPLACED));
+        rows.or(puts.rows(Mark.RESTORED_LEASE));
         return rows;
     }
 
     public RestoredLease.Counts leasesNeedingConsent() {
-        return new RestoredLease.Counts(count(Mark.LEASE_DROPPED), count(Mark.LEASE_REPLACED), count(Mark.LEASE_TAKEN));
+        return new RestoredLease.Counts(
+                count(Mark.LEASE_DROPPED),
+                count(Mark.LEASE_REPLACED),
+                count(Mark.LEASE_TAKEN),
+                count(Mark.LEASE_ALIVE));
     }
 
     /**

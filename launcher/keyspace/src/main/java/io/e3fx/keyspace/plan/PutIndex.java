@@ -35,7 +35,8 @@ final class PutIndex {
         CHANGES_LEASE,
         LEASE_DROPPED,
         LEASE_REPLACED,
-        LEASE_TAKEN
+        LEASE_TAKEN,
+        LEASE_ALIVE
     }
 
     private final PlanOrigin origin;
@@ -128,6 +129,7 @@ final class PutIndex {
             mark(row, Mark.LEASE_DROPPED, counts.permanent() > 0);
             mark(row, Mark.LEASE_REPLACED, counts.replaced() > 0);
             mark(row, Mark.LEASE_TAKEN, counts.taken() > 0);
+            mark(row, Mark.LEASE_ALIVE, counts.alive() > 0);
         });
     }
 
@@ -135,6 +137,10 @@ final class PutIndex {
         if (applies) {
             marks.computeIfAbsent(mark, _ -> new BitSet()).set(row);
         }
+    }
+
+    boolean has(int row, Mark mark) {
+        return marks.getOrDefault(mark, new BitSet()).get(row);
     }
 
     /** Like the other methods that return rows, returns a set that the caller may change. */

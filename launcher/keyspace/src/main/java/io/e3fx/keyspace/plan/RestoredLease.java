@@ -8,8 +8,8 @@ import java.util.Set;
 
 /**
  * Decides which lease a restored key gets, and whether the user must ask for that. A key with a lease is usually a
- * lock, a leader's name or a registration. Without its lease it would outlive its owner, and if it is now on another
- * lease, it belongs to another client. Immutable.
+ * lock, a leader's name or a registration. Without its lease it would outlive its owner. If it is now on another
+ * lease, it belongs to another client. If its lease is alive, so is its owner, who may have released it on purpose. Immutable.
  *
  * @param ttl what the restore writes
  * @param isGone whether the key had a lease that no longer exists
@@ -22,8 +22,9 @@ public record RestoredLease(Ttl ttl, boolean isGone, long otherLease) {
      * @param permanent those whose lease is gone, and that get none
      * @param replaced those whose lease is gone, and that get a new one
      * @param taken those that are now on another lease
+     * @param alive the others, which get their former lease
      */
-    public record Counts(long permanent, long replaced, long taken) {
+    public record Counts(long permanent, long replaced, long taken, long alive) {
         public static Counts of(List<RestoredLease> leases) {
             long gone = leases.stream().filter(RestoredLease::isGone).count();
             long permanent = leases.stream()
@@ -32,7 +33,10 @@ public record RestoredLease(Ttl ttl, boolean isGone, long otherLease) {
             return new Counts(
                     permanent,
                     gone - permanent,
-                    leases.stream().filter(lease -> lease.otherLease() != 0).count());
+                    leases.stream().filter(lease -> lease.otherLease() != 0).count(),
+                    leases.stream()
+                            .filter(lease -> lease.otherLease() == 0 && lease.ttl() instanceof Ttl.OnLease)
+                            .count());
         }
     }
 
@@ -58,8 +62,8 @@ public record RestoredLease(Ttl ttl, boolean isGone, long otherLease) {
         return new RestoredLease(ttl, true, other);
     }
 
-    /** Whether the key is restored only if the user selects it, or confirms a warning. */
+    /** Whether the key has or had a lease, and so is restored only if the user selects it, or confirms a warning. */
     public boolean needsConsent() {
-        return isGone || otherLease != 0;
+        return isGone || otherLease != 0 || ttl instanceof Ttl.OnLease;
     }
 }

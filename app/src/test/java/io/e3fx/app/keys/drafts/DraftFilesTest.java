@@ -65,14 +65,16 @@ class DraftFilesTest {
         "release-1.6.0/drafts, 2"
     })
     void loadsAndResavesDraftsOfEachFormatWithoutLoss(
-            String recording, int count, @TempDir Path recorded, @TempDir Path saved) throws Exception {
+            String recording, int count, @TempDir Path recorded, @TempDir Path loaded, @TempDir Path saved)
+            throws Exception {
         RecordedFiles.copy(recording, recorded);
+        RecordedFiles.copy(recording, loaded);
         List<Path> originals;
         try (Stream<Path> all = Files.list(recorded)) {
             originals = all.toList();
         }
 
-        for (Draft draft : new DraftFiles(recorded, DraftLimits.DEFAULTS).load().drafts()) {
+        for (Draft draft : new DraftFiles(loaded, DraftLimits.DEFAULTS).load().drafts()) {
             new DraftFiles(saved, DraftLimits.DEFAULTS).save(draft);
         }
 

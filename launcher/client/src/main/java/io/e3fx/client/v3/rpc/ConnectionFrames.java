@@ -11,6 +11,7 @@ import org.eclipse.jetty.http2.frames.DataFrame;
 import org.eclipse.jetty.http2.frames.Frame;
 import org.eclipse.jetty.http2.frames.GoAwayFrame;
 import org.eclipse.jetty.http2.frames.HeadersFrame;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the frames of one HTTP/2 connection in the order in which they arrive. Jetty 12.1 notifies a request's listeners later, on other threads, and the end of the connection can overtake that. It then drops a complete response, or reports a refused request as a closed connection. Thread-safe.
@@ -28,10 +29,17 @@ final class ConnectionFrames implements HTTP2Session.FrameListener {
 
         private final ResponseBuffer response;
         private volatile int streamId = UNSENT;
+        private volatile @Nullable Stream stream;
 
         CallHeader(ResponseBuffer response) {
             super(HttpHeader.TE, "trailers");
             this.response = response;
+        }
+
+        /** See {@link StreamWindows#sentBytes}. */
+        long sentBytes() {
+            Stream opened = stream;
+            return opened == null ? 0 : StreamWindows.sentBytes(opened);
         }
     }
 
@@ -63,6 +71,7 @@ final class ConnectionFrames implements HTTP2Session.FrameListener {
             }
             Stream stream = session.getStream(headers.getStreamId());
             if (stream != null) {
+                call.stream = stream;
                 stream.setAttribute(RESPONSE, call.response);
             }
         }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.eclipse.jetty.client.AsyncRequestContent;
 import org.eclipse.jetty.client.HttpClient;
@@ -106,6 +107,8 @@ final class JettyChannel implements GrpcChannel {
     private Call open(Start start, Duration timeout, Sender sender) throws IOException, InterruptedException {
         AsyncRequestContent content = new AsyncRequestContent(CONTENT_TYPE);
         boolean isBidirectional = !start.idleTimeout().isPositive();
+        long requestBytes =
+                start.messages().stream().mapToLong(ByteBuffer::remaining).sum();
         for (int i = 0; i < start.messages().size(); i++) {
             // Send END_STREAM with the last message. A separate END_STREAM frame could arrive after etcd has responded.
             // etcd would then reset the stream.
@@ -113,6 +116,7 @@ final class JettyChannel implements GrpcChannel {
             content.write(isLast, start.messages().get(i), Callback.NOOP);
         }
         ResponseBuffer response = new ResponseBuffer();
+        var header = new ConnectionFrames.CallHeader(response);
         Request request = client.newRequest(start.endpoint(), start.path())
                 .tag(pools.getOrDefault(start.endpoint(), 0))
                 .method(HttpMethod.POST)
@@ -120,12 +124,13 @@ final class JettyChannel implements GrpcChannel {
                 .headers(fields -> {
                     options.headers().forEach(fields::put);
                     start.metadata().forEach(fields::put);
-                    fields.put(new ConnectionFrames.CallHeader(response));
+                    fields.put(header);
                 })
                 .body(content);
         client.failWithConnection(request);
+        BooleanSupplier hasRequestEnded = () -> !isBidirectional && header.sentBytes() == requestBytes;
         Call call =
-                new JettyCall(request, content, isBidirectional, send(request, response, timeout, sender), response);
+                new JettyCall(request, content, hasRequestEnded, send(request, response, timeout, sender), response);
         options.environment().ports().ifPresent(ports -> ports.grpcResponded(start.endpoint()));
         return call;
     }
@@ -163,7 +168,7 @@ final class JettyChannel implements GrpcChannel {
     private record JettyCall(
             Request request,
             AsyncRequestContent requests,
-            boolean isBidirectional,
+            BooleanSupplier hasRequestEnded,
             MetaData.Response head,
             ResponseBuffer body)
             implements Call {
@@ -200,8 +205,9 @@ final class JettyChannel implements GrpcChannel {
         public void cancel() {
             body.close();
             // The reader can finish before Jetty has reported the end of the request or the response. An abort would
-            // then reset a stream that has ended, and free its slot while Jetty still counts it.
-            if (isBidirectional || !body.isFullyRead()) {
+            // then reset a stream that has ended, and free its slot while Jetty still counts it. But a server may also
+            // respond early and never read the rest of the request, and only an abort closes that stream.
+            if (!hasRequestEnded.getAsBoolean() || !body.isFullyRead()) {
                 var _ = request.abort(new IOException("closed"));
             }
         }

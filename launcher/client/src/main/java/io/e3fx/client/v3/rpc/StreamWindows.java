@@ -23,6 +23,8 @@ final class StreamWindows extends BufferingFlowControlStrategy implements HTTP2S
 
     private static final int RESPONSE_BYTES = 8 << 20;
 
+    private static final String SENT_BYTES = "e3fx.sentBytes";
+
     private final AtomicBoolean isListening = new AtomicBoolean();
 
     private StreamWindows() {
@@ -41,6 +43,18 @@ final class StreamWindows extends BufferingFlowControlStrategy implements HTTP2S
         if (!isListening.getAndSet(true)) {
             var _ = ((HTTP2Session) stream.getSession()).addEventListener(this);
         }
+    }
+
+    /** Returns how much of the request flow control has let pass. A server cannot have read more. */
+    static long sentBytes(Stream stream) {
+        return stream.getAttribute(SENT_BYTES) instanceof Long bytes ? bytes : 0;
+    }
+
+    /** Jetty calls this on one thread at a time, before it writes the bytes. */
+    @Override
+    public void onDataSending(Stream stream, int length) {
+        super.onDataSending(stream, length);
+        stream.setAttribute(SENT_BYTES, sentBytes(stream) + length);
     }
 
     /**

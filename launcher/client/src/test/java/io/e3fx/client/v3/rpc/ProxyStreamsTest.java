@@ -3,6 +3,7 @@ package io.e3fx.client.v3.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.transport.Endpoint;
@@ -14,6 +15,8 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpVersion;
@@ -51,6 +54,8 @@ class ProxyStreamsTest {
     private final AtomicInteger connections = new AtomicInteger();
     private final AtomicInteger resets = new AtomicInteger();
     private final Server proxy = new Server();
+    private final CountDownLatch firstReset = new CountDownLatch(1);
+    private volatile boolean respondsEarly;
     private V3Calls calls;
 
     @BeforeEach
@@ -106,6 +111,19 @@ class ProxyStreamsTest {
         assertThat(resets).hasValue(0);
     }
 
+    @Test
+    void resetsStreamWhoseRequestTheServerNeverReads() throws Exception {
+        respondsEarly = true;
+        TxnRequest.Builder large = TxnRequest.newBuilder();
+        large.addSuccessBuilder().getRequestPutBuilder().setValue(ByteString.copyFrom(new byte[1 << 20]));
+
+        calls.call(V3Method.TXN, large.build());
+
+        // The limit is below every idle timeout.
+        assertThat(firstReset.await(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(connections).hasValue(1);
+    }
+
     private void write() throws Exception {
         calls.call(V3Method.TXN, TxnRequest.getDefaultInstance());
     }
@@ -120,6 +138,7 @@ class ProxyStreamsTest {
                 public void onIncomingFrame(Session source, Frame frame) {
                     if (frame instanceof ResetFrame) {
                         resets.incrementAndGet();
+                        firstReset.countDown();
                     }
                 }
             });
@@ -131,6 +150,13 @@ class ProxyStreamsTest {
             // Only the client enforces the limit, because this server counts a stream for a moment after its end.
             ((HTTP2Session) stream.getSession()).setMaxRemoteStreams(-1);
             received.incrementAndGet();
+            if (respondsEarly) {
+                respond(stream);
+                return new Stream.Listener() {
+                    @Override
+                    public void onDataAvailable(Stream request) {}
+                };
+            }
             stream.demand();
             return new Stream.Listener() {
                 @Override

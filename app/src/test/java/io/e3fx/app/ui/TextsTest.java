@@ -88,6 +88,14 @@ class TextsTest {
                         .doesNotContain("--", "network", "connection settings", "add it again"));
     }
 
+    @Test
+    void adviceForOtherClustersNamesNoInjectedFault() throws IOException {
+        assertThat(read("launcher/health/findings.properties").stringPropertyNames())
+                // Only a local member has a known cause.
+                .filteredOn(name -> !name.endsWith(".local") && !name.startsWith("health.impaired."))
+                .allSatisfy(name -> assertThat(Texts.load().get(name)).as(name).doesNotContain("injected"));
+    }
+
     @ParameterizedTest
     @FieldSource("BUNDLES")
     void chineseBundleHasSameKeysAndPlaceholders(String bundle) throws IOException {

@@ -48,6 +48,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -144,6 +145,46 @@ class SshTunnelIT {
         assertThat(tunnelFailure(form.access(tunnels)).details()).contains("bad permissions");
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
         assertThat(check(form.access(tunnels)).isUsable()).isTrue();
+    }
+
+    @Test
+    void listensOnASocketThatOnlyTheUserCanOpen() throws Exception {
+        ConnectionSettings access = access("plain", secure.url());
+        Path socket;
+        try (var _ = access.hold()) {
+            assertThat(check(access).failure()).isEmpty();
+            socket = Path.of(listenAddress());
+            assertThat(socket).isAbsolute();
+            // The socket's own mode depends on the user's StreamLocalBindMask.
+            assertThat(permissions(socket.resolveSibling("."))).isEqualTo("rwx------");
+        }
+        WaitForAsyncUtils.waitFor(60, TimeUnit.SECONDS, () -> !Files.exists(socket.getParent()));
+    }
+
+    /** The wrapper moves the socket to a missing folder, so that ssh cannot create it. */
+    @Test
+    @Tag("long")
+    void listensOnAPortIfSshCannotCreateTheSocket() throws Exception {
+        String wrapper = "for word; do shift; case $word in */socks) word=$word/missing;; esac;"
+                + " set -- \"$@\" \"$word\"; done; exec \"$@\"";
+        List<String> program = new ArrayList<>(List.of("sh", "-c", wrapper, "sh"));
+        program.addAll(sshd.client(home));
+        tunnels = new Tunnels(program, _ -> Optional.of(SshPrompt.YES));
+        ConnectionSettings access = access("plain", secure.url());
+        try (var _ = access.hold()) {
+            assertThat(check(access).failure()).isEmpty();
+            assertThat(listenAddress()).startsWith("127.0.0.1:");
+        }
+    }
+
+    private String listenAddress() {
+        List<String> words =
+                List.of(sshProcesses().getFirst().info().arguments().orElseThrow());
+        return words.get(words.indexOf("-D") + 1);
+    }
+
+    private static String permissions(Path path) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 
     @Test

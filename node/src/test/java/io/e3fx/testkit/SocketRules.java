@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public final class SocketRules {
 
     private static final Pattern USES_PROXY_SETTINGS = Pattern.compile("""
-            java.net.Socket.<init>\\((?!java.net.Proxy)
+            java.net.Socket.<init>\\((?!java.net.Proxy|java.net.SocketImpl)
             | javax.net.*SocketFactory.createSocket\\((?!java.net.Socket)
             | java.net.URL.openConnection
             | java.net.http.HttpClient.new
@@ -31,11 +31,9 @@ public final class SocketRules {
                             .lookingAt()));
 
     @ArchTest
-    static final ArchRule onlyTunnelsSelectAProxy = noClasses()
+    static final ArchRule onlySocketsSelectsAProxy = noClasses()
             .that()
             .doNotBelongToAnyOf(Sockets.class)
-            .and()
-            .haveNameNotMatching("io.e3fx.app.ssh.ProcessTunnel(\\$.*)?")
             .should()
             .callConstructor(Socket.class, Proxy.class);
 

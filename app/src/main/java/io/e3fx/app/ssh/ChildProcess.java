@@ -26,7 +26,7 @@ final class ChildProcess implements AutoCloseable {
      */
     private static final String WATCHDOG = """
     stop() { set -- "$1" $(pgrep -P "$1"); kill "$1"; shift; for child; do stop "$child"; done; }
-    exec 2>/dev/null; trap '' INT HUP; read -r line; stop "$1"; [ -z "$2" ] || { rm -r "$2" && rm "$2.lock"; }
+    exec 2>/dev/null; trap '' INT HUP; read -r line; stop "$1"; shift; for folder; do rm -r "$folder" && rm "$folder.lock"; done
     """;
 
     private final BlockingQueue<Optional<String>> output = new LinkedBlockingQueue<>(1024);
@@ -38,17 +38,17 @@ final class ChildProcess implements AutoCloseable {
     /**
      * Starts the process.
      *
-     * @param temporary the folder of a {@code TemporaryPath}, which the watchdog script deletes if the app is killed
+     * @param temporary folders of {@code TemporaryPath}, which the watchdog script deletes if the app is killed
      */
-    ChildProcess(ProcessBuilder builder, Optional<Path> temporary) throws IOException {
+    ChildProcess(ProcessBuilder builder, List<Path> temporary) throws IOException {
         process = UserCommand.start(builder.redirectErrorStream(true));
         reader = Thread.ofPlatform().daemon().name("tunnel-output").start(this::read);
         try {
             if (IS_POSIX) {
-                String directory = temporary.map(Path::toString).orElse("");
-                watchdog = Optional.of(
-                        new ProcessBuilder("sh", "-c", WATCHDOG, "sh", Long.toString(process.pid()), directory)
-                                .start());
+                List<String> command =
+                        new ArrayList<>(List.of("sh", "-c", WATCHDOG, "sh", Long.toString(process.pid())));
+                temporary.forEach(folder -> command.add(folder.toString()));
+                watchdog = Optional.of(new ProcessBuilder(command).start());
             } else {
                 WindowsJob.add(process);
             }

@@ -57,7 +57,7 @@ final class CommandAttempt implements Attempt {
             }
             Thread.sleep(POLL_MILLIS);
         }
-        try (ChildProcess process = new ChildProcess(loginPath.builder(route.words()), Optional.empty())) {
+        try (ChildProcess process = new ChildProcess(loginPath.builder(route.words()), List.of())) {
             Kind kind = follow(process);
             isDenied = TunnelFailure.of(route, process.lastLines()).kind() == Kind.DENIED;
             return new TunnelFailure(route, kind, TunnelFailure.tail(process.lastLines()));

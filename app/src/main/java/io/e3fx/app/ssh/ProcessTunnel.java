@@ -4,12 +4,12 @@ import io.e3fx.client.transport.Defects;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Tunnel;
 import io.e3fx.client.transport.TunnelException;
+import io.e3fx.os.Sockets;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
-import java.net.SocketException;
+import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public final class ProcessTunnel implements Tunnel {
 
         record Connecting() implements State {}
 
-        record Up(Proxy proxy, Map<String, byte[]> files) implements State {}
+        record Up(Optional<SocketAddress> proxy, Map<String, byte[]> files) implements State {}
 
         record Down() implements State {}
     }
@@ -128,16 +128,27 @@ public final class ProcessTunnel implements Tunnel {
 
     @Override
     public Socket connect(Endpoint member, Duration timeout) throws IOException {
-        Socket socket = new Socket(proxy(member, timeout));
+        Optional<SocketAddress> proxy = proxy(member, timeout);
+        if (proxy.isEmpty()) {
+            return connect(Sockets.direct(), member, timeout);
+        }
+        try {
+            return connect(SocksSocket.through(proxy.get()), member, timeout);
+        } catch (InterruptedIOException timedOutOrCancelled) {
+            throw timedOutOrCancelled;
+        } catch (IOException _) {
+            // If the target is unreachable, ssh closes the connection instead of sending a SOCKS error.
+            throw new TunnelException(unreachableText());
+        }
+    }
+
+    private Socket connect(Socket socket, Endpoint member, Duration timeout) throws IOException {
         try {
             socket.connect(address(member), Math.toIntExact(timeout.toMillis()));
             return socket;
         } catch (IOException e) {
             socket.close();
-            // If the target is unreachable, ssh closes the connection instead of sending a SOCKS error.
-            throw route instanceof Route.Ssh && e instanceof SocketException
-                    ? new TunnelException(unreachableText())
-                    : e;
+            throw e;
         }
     }
 
@@ -147,7 +158,7 @@ public final class ProcessTunnel implements Tunnel {
     }
 
     @Override
-    public Proxy proxy(Endpoint member, Duration timeout) throws IOException {
+    public Optional<SocketAddress> proxy(Endpoint member, Duration timeout) throws IOException {
         if (route instanceof Route.Command && !Route.Command.canForward(address(member))) {
             throw new TunnelException("not forwarded by " + route.name());
         }
@@ -161,7 +172,7 @@ public final class ProcessTunnel implements Tunnel {
                 : new InetSocketAddress(host, member.port());
     }
 
-    private synchronized Proxy awaitProxy(Duration timeout) throws IOException {
+    private synchronized Optional<SocketAddress> awaitProxy(Duration timeout) throws IOException {
         try {
             // Wait for the tunnel to connect, unless it has already failed. Reconnecting may take long, and requests
             // should fail fast.
@@ -235,7 +246,7 @@ public final class ProcessTunnel implements Tunnel {
         }
     }
 
-    synchronized void ready(Proxy proxy, Map<String, byte[]> files) {
+    synchronized void ready(Optional<SocketAddress> proxy, Map<String, byte[]> files) {
         if (Thread.currentThread().equals(supervisor)) {
             failure = Optional.empty();
             set(new State.Up(proxy, files));

@@ -1,11 +1,10 @@
 package io.e3fx.app.ssh;
 
 import io.e3fx.app.ssh.TunnelFailure.Kind;
+import io.e3fx.files.TemporaryPath;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.ServerSocket;
+import java.net.SocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,23 +54,29 @@ final class SshAttempt implements Attempt {
             "LogLevel=INFO",
             "LogVerbose=none");
 
+    /** Where ssh listens. If one of these fails, ssh is run again with the next. */
+    private enum Listener {
+        /** A Unix socket, which other users of the computer cannot open. */
+        SOCKET,
+        PORT,
+        /**
+         * A port, for a configuration with {@code AddressFamily inet6}, in which ssh cannot listen on 127.0.0.1. The
+         * other runs omit {@code AddressFamily=any}, because it would also override an {@code inet} that the host needs.
+         */
+        IPV4_PORT
+    }
+
     private final List<String> program;
     private final LoginPath loginPath;
     private final Route.Ssh route;
     private final SshPrompt.Handler prompts;
-    private final BiConsumer<Proxy, Map<String, byte[]>> onReady;
+    private final BiConsumer<SocketAddress, Map<String, byte[]>> onReady;
     private final String readyLine = "ready-" + UUID.randomUUID();
 
     private final RemoteFiles.Transfer transfer;
     private boolean hasPrompted;
     private boolean isReady;
-
-    /**
-     * Whether ssh could not listen on 127.0.0.1 because the user's configuration has {@code AddressFamily inet6}. If
-     * so, ssh is run again with {@code AddressFamily=any}. The first run omits that option, because it would also
-     * override an {@code AddressFamily inet} that the host needs.
-     */
-    private boolean needsIpv4;
+    private Listener listener = ChildProcess.IS_POSIX ? Listener.SOCKET : Listener.PORT;
 
     /** Creates the attempt. {@code onReady} receives the SOCKS proxy and the remote files after the login. */
     SshAttempt(
@@ -79,7 +84,7 @@ final class SshAttempt implements Attempt {
             LoginPath loginPath,
             Route.Ssh route,
             SshPrompt.Handler prompts,
-            BiConsumer<Proxy, Map<String, byte[]>> onReady) {
+            BiConsumer<SocketAddress, Map<String, byte[]>> onReady) {
         this.program = program;
         this.loginPath = loginPath;
         this.route = route;
@@ -96,8 +101,13 @@ final class SshAttempt implements Attempt {
     @Override
     public TunnelFailure run() throws InterruptedException {
         try {
-            TunnelFailure failure = runOnce();
-            return needsIpv4 && !isReady ? runOnce() : failure;
+            while (true) {
+                Listener tried = listener;
+                TunnelFailure failure = runOnce();
+                if (listener == tried) {
+                    return failure;
+                }
+            }
         } finally {
             if (hasFailedLogin()) {
                 prompts.loginEnded(route.host());
@@ -106,25 +116,34 @@ final class SshAttempt implements Attempt {
     }
 
     private TunnelFailure runOnce() throws InterruptedException {
-        try {
+        try (SocksAddress socks = newAddress()) {
             if (!ChildProcess.IS_POSIX) {
-                return run(Optional.empty());
+                return run(socks, Optional.empty());
             }
             try (Askpass askpass = new Askpass()) {
-                return run(Optional.of(askpass));
+                return run(socks, Optional.of(askpass));
             }
         } catch (IOException e) {
             return new TunnelFailure(route, Kind.DISCONNECTED, String.valueOf(e.getMessage()));
         }
     }
 
-    private TunnelFailure run(Optional<Askpass> askpass) throws IOException, InterruptedException {
-        InetSocketAddress socks = freeAddress();
+    private SocksAddress newAddress() throws IOException {
+        if (listener != Listener.SOCKET) {
+            return SocksAddress.port();
+        }
+        return SocksAddress.socketOrPort(List.of(TemporaryPath.root(), Path.of("/tmp")));
+    }
+
+    private TunnelFailure run(SocksAddress socks, Optional<Askpass> askpass) throws IOException, InterruptedException {
+        List<Path> temporary = new ArrayList<>();
+        askpass.ifPresent(present -> temporary.add(present.directory()));
+        socks.folder().ifPresent(folder -> temporary.add(folder.path()));
         ProcessBuilder builder = loginPath.builder(command(socks, askpass.isPresent()));
         askpass.ifPresent(present -> builder.environment().putAll(present.environment()));
         ChildProcess ssh;
         try {
-            ssh = new ChildProcess(builder, askpass.map(Askpass::directory));
+            ssh = new ChildProcess(builder, temporary);
         } catch (IOException e) {
             return new TunnelFailure(route, Kind.NO_PROGRAM, String.valueOf(e.getMessage()));
         }
@@ -133,9 +152,9 @@ final class SshAttempt implements Attempt {
         }
     }
 
-    private List<String> command(InetSocketAddress socks, boolean canPrompt) {
+    private List<String> command(SocksAddress socks, boolean canPrompt) {
         List<String> command = new ArrayList<>(program);
-        command.addAll(List.of("-D", socks.getHostString() + ":" + socks.getPort()));
+        command.addAll(List.of("-D", socks.argument()));
         List<String> options = new ArrayList<>(OVERRIDES);
         if (readsFiles()) {
             options.add("SessionType=default");
@@ -145,7 +164,7 @@ final class SshAttempt implements Attempt {
             // forwarded port is open.
             options.addAll(List.of("PermitLocalCommand=yes", "LocalCommand=echo " + readyLine));
         }
-        if (needsIpv4) {
+        if (listener == Listener.IPV4_PORT) {
             options.add("AddressFamily=any");
         }
         options.forEach(option -> command.addAll(List.of("-o", option)));
@@ -163,7 +182,7 @@ final class SshAttempt implements Attempt {
         return !route.files().paths().isEmpty();
     }
 
-    private TunnelFailure follow(ChildProcess ssh, InetSocketAddress socks, Optional<Askpass> askpass)
+    private TunnelFailure follow(ChildProcess ssh, SocksAddress socks, Optional<Askpass> askpass)
             throws IOException, InterruptedException {
         BlockingQueue<Optional<String>> output = ssh.output();
         List<String> lastLines = ssh.lastLines();
@@ -177,7 +196,10 @@ final class SshAttempt implements Attempt {
                 return TunnelFailure.of(route, lastLines);
             }
             String line = next.get();
-            if (line.equals(readyLine)) {
+            if (line.equals(readyLine) && socks.isMissing()) {
+                listener = Listener.PORT;
+                return new TunnelFailure(route, Kind.DISCONNECTED, TunnelFailure.tail(lastLines));
+            } else if (line.equals(readyLine)) {
                 Map<String, byte[]> files = transfer.contents();
                 Optional<String> missing = route.files().paths().stream()
                         .filter(path -> !files.containsKey(path))
@@ -190,7 +212,7 @@ final class SshAttempt implements Attempt {
                     prompts.loginEnded(route.host());
                 }
                 lastLines.clear();
-                onReady.accept(new Proxy(Proxy.Type.SOCKS, socks), files);
+                onReady.accept(socks.address(), files);
             } else if (askpass.isPresent() && askpass.get().isSignal(line)) {
                 if (!prompt(askpass.get())) {
                     return new TunnelFailure(route, Kind.CANCELLED, "");
@@ -200,10 +222,10 @@ final class SshAttempt implements Attempt {
             } else if (line.contains("REVOKED HOST KEY") || line.contains("disabled to avoid man-in-the-middle")) {
                 // Fail explicitly, because with StrictHostKeyChecking=no ssh would continue despite the changed key.
                 return new TunnelFailure(route, Kind.CHANGED_KEY, offendingKey(lastLines));
-            } else if (line.contains("getaddrinfo(" + socks.getHostString() + ")") && !needsIpv4 && !isReady) {
-                needsIpv4 = true;
+            } else if (lacksIpv4(socks, line)) {
+                listener = Listener.IPV4_PORT;
                 return new TunnelFailure(route, Kind.DISCONNECTED, line);
-            } else if (line.endsWith("cannot listen to port: " + socks.getPort())) {
+            } else if (socks.isBusy(line)) {
                 return new TunnelFailure(route, Kind.DISCONNECTED, line);
             } else if (!line.isEmpty()
                     && !transfer.accept(line)
@@ -211,6 +233,11 @@ final class SshAttempt implements Attempt {
                 ssh.remember(line);
             }
         }
+    }
+
+    private boolean lacksIpv4(SocksAddress socks, String line) {
+        boolean awaitsPort = socks.folder().isEmpty() && listener != Listener.IPV4_PORT && !isReady;
+        return awaitsPort && line.contains("getaddrinfo(" + SocksAddress.LOOPBACK + ")");
     }
 
     private TunnelFailure unreadable(String path, List<String> lines) {
@@ -234,12 +261,5 @@ final class SshAttempt implements Attempt {
             askpass.reply(reply.get());
         }
         return reply.isPresent();
-    }
-
-    private static InetSocketAddress freeAddress() throws IOException {
-        InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
-        try (ServerSocket socket = new ServerSocket(0, 0, loopback)) {
-            return new InetSocketAddress(loopback, socket.getLocalPort());
-        }
     }
 }

@@ -1,8 +1,8 @@
 package io.e3fx.app.ssh;
 
-import java.net.Proxy;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -37,9 +37,9 @@ public final class Tunnels implements AutoCloseable {
 
     private Attempt attempt(ProcessTunnel tunnel) {
         return switch (tunnel.route()) {
-            case Route.Ssh ssh -> new SshAttempt(program, loginPath, ssh, prompts, tunnel::ready);
+            case Route.Ssh ssh -> new SshAttempt(program, loginPath, ssh, prompts, (socks, files) -> tunnel.ready(Optional.of(socks), files));
             case Route.Command command ->
-                new CommandAttempt(command, loginPath, claimedPorts, () -> tunnel.ready(Proxy.NO_PROXY, Map.of()));
+                new CommandAttempt(command, loginPath, claimedPorts, () -> tunnel.ready(Optional.empty(), Map.of()));
         };
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +40,7 @@ class ChildProcessTest {
     /** Starts a tunnel, and prints its PID. */
     static final class App {
         public static void main(String[] args) throws Exception {
-            try (ChildProcess tunnel = new ChildProcess(java(Tunnel.class), Optional.empty())) {
+            try (ChildProcess tunnel = new ChildProcess(java(Tunnel.class), List.of())) {
                 System.out.println(tunnel.output().take().orElseThrow());
                 new CountDownLatch(1).await();
             }

@@ -38,7 +38,6 @@ import org.eclipse.jetty.client.Response;
 import org.eclipse.jetty.client.RetryableRequestException;
 import org.eclipse.jetty.client.WWWAuthenticationProtocolHandler;
 import org.eclipse.jetty.http.HttpCookieStore;
-import org.eclipse.jetty.util.SocketAddressResolver;
 import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
@@ -267,9 +266,7 @@ public final class JettyClient implements AutoCloseable {
         http.setFollowRedirects(false);
         http.setHttpCookieStore(new HttpCookieStore.Empty());
         Optional<SocksRoute> route = options.tunnel().map(tunnel -> new SocksRoute(tunnel, options.limits()));
-        route.ifPresent(socks -> socks.install(
-                http,
-                new SocketAddressResolver.Async(threads, http.getScheduler(), http.getAddressResolutionTimeout())));
+        route.ifPresent(http.getProxyConfiguration()::addProxy);
         try {
             http.start();
         } catch (InterruptedException e) {

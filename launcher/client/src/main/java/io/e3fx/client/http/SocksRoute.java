@@ -8,6 +8,8 @@ import io.e3fx.client.transport.Tunnel;
 import io.e3fx.client.transport.TunnelException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,18 +17,17 @@ import java.util.concurrent.TimeoutException;
 import org.eclipse.jetty.alpn.client.ALPNClientConnectionFactory;
 import org.eclipse.jetty.client.Connection;
 import org.eclipse.jetty.client.Destination;
-import org.eclipse.jetty.client.HttpClient;
 import org.eclipse.jetty.client.Origin;
 import org.eclipse.jetty.client.Socks5Proxy;
 import org.eclipse.jetty.io.ClientConnectionFactory;
 import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.io.Transport.TCPUnix;
 import org.eclipse.jetty.util.Promise;
-import org.eclipse.jetty.util.SocketAddressResolver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes a Jetty client through a {@link Tunnel}. Jetty expects a proxy at a fixed address, but ssh listens on another
- * port after each reconnect. So this proxy has a placeholder, which it resolves for each connection. Thread-safe.
+ * Routes a Jetty client through a {@link Tunnel}. Jetty expects a proxy at a fixed address, but ssh listens at another
+ * one after each reconnect. So this proxy has a placeholder, which it replaces for each connection. Thread-safe.
  */
 final class SocksRoute extends Socks5Proxy {
 
@@ -34,7 +35,7 @@ final class SocksRoute extends Socks5Proxy {
     private final ClientLimits limits;
 
     /** Never reset to null, so that no connection can bypass the proxy. */
-    private volatile @Nullable InetSocketAddress socks;
+    private volatile @Nullable SocketAddress socks;
 
     SocksRoute(Tunnel tunnel, ClientLimits limits) {
         super("tunnel.invalid", 1080);
@@ -42,25 +43,22 @@ final class SocksRoute extends Socks5Proxy {
         this.limits = limits;
     }
 
-    /** Installs this route in a client that has not been started yet. */
-    void install(HttpClient http, SocketAddressResolver direct) {
-        http.getProxyConfiguration().addProxy(this);
-        http.setSocketAddressResolver((host, port, context, promise) -> {
-            InetSocketAddress address = socks;
-            if (address == null) {
-                direct.resolve(host, port, context, promise);
-            } else {
-                promise.succeeded(List.of(address));
-            }
-        });
+    /** Jetty calls this for each connection. */
+    @Override
+    public Origin getOrigin() {
+        Origin placeholder = super.getOrigin();
+        return switch (socks) {
+            case UnixDomainSocketAddress socket ->
+                new Origin("http", placeholder.getAddress(), null, null, new TCPUnix(socket.getPath()));
+            case InetSocketAddress port -> new Origin("http", port.getHostString(), port.getPort());
+            case null, default -> placeholder;
+        };
     }
 
     /** Waits for the tunnel. Call this before each request. */
     void prepare(Endpoint member) throws NotSentException, InterruptedException {
         try {
-            if (tunnel.proxy(member, limits.connectTimeout()).address() instanceof InetSocketAddress address) {
-                socks = address;
-            }
+            tunnel.proxy(member, limits.connectTimeout()).ifPresent(address -> socks = address);
         } catch (IOException e) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();

@@ -19,9 +19,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
-import java.net.Proxy;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -280,8 +280,8 @@ class Http1ChannelTest {
         member = Endpoint.parse("etcd.invalid:2379");
         transport = new Transport(options(connectTimeout, LONG).withTunnel(Optional.of(new Tunnel() {
             @Override
-            public Proxy proxy(Endpoint target, Duration timeout) {
-                return new Proxy(Proxy.Type.SOCKS, server.getLocalSocketAddress());
+            public Optional<SocketAddress> proxy(Endpoint target, Duration timeout) {
+                return Optional.of(server.getLocalSocketAddress());
             }
 
             @Override

@@ -263,7 +263,7 @@ final class MemberChanges {
 
     /**
      * Removes a member, deletes its data, adds it again with a new ID, and waits until it is ready. The member need not
-     * be running.
+     * be running. If another client has already removed it and added a member at its peer URL, it becomes that member.
      *
      * @throws ClusterException if it is the last member, or another member is not ready
      */
@@ -343,8 +343,13 @@ final class MemberChanges {
     private void wipeAndRejoin(String name, Optional<String> id)
             throws ClusterException, MemberList.NotAcceptedException, InterruptedException {
         unregister(name, id);
+        Entry entry = cluster.record().entry(name);
+        Entry joining = cluster.layout()
+                .successorOf(name)
+                .map(added -> entry.joining(added.isLearner()))
+                .orElseGet(entry::joining);
         delete(cluster.layout().member(name).dataDirectory());
-        cluster.putEntry(cluster.record().entry(name).joining());
+        cluster.putEntry(joining);
         cluster.emit(new ClusterEvent.Wiped(name));
         try {
             join(name);
@@ -439,7 +444,9 @@ final class MemberChanges {
                 .map(MemberLayout::name)
                 .toList();
         List<String> ready = servingPeers(name).stream().map(MemberLayout::name).toList();
-        if (change != MembershipChange.REMOVE) {
+        boolean addsMember = change != MembershipChange.REMOVE
+                && cluster.layout().successorOf(name).isEmpty();
+        if (addsMember) {
             // The cluster would reject the addition, and by then a wipe has deleted the data.
             for (Member external : cluster.layout().external()) {
                 if (external.isUnstarted() && !external.isLearner()) {

@@ -8,7 +8,9 @@ import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.os.Sockets;
 import io.e3fx.testkit.Needs;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Changes the members of a local cluster with etcd's own etcdctl. */
 @Tag("long")
@@ -102,6 +106,40 @@ class OutsideChangesIT {
 
         known.wipe(KnownCluster.Extent.DATA);
         assertThat(known.readStatus().layout().members()).isEqualTo(members);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "true, true", "false, false"})
+    void memberAddedAtPeerUrlOfRemovedOneIsNewUntilWipeStartsIt(boolean isLearner, boolean wasStopped)
+            throws Exception {
+        Path folder = ClusterFixture.prepare(home.resolve("clusters").resolve("default"), 3);
+        try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
+            cluster.start();
+            cluster.awaitReady(TIMEOUT);
+            MemberLayout first = cluster.layout().member("etcd1");
+            MemberLayout third = cluster.layout().member("etcd3");
+            String oldId = id(third);
+            if (wasStopped) {
+                run(0, "stop", "etcd3");
+            }
+            etcdctl(first, "member", "remove", oldId);
+            ClusterFixture.await(
+                    "the exit", TIMEOUT, () -> !Sockets.accepts(new InetSocketAddress("127.0.0.1", third.ports().peerPort()), 1000));
+            etcdctl(first, "member", "add", "etcd3", "--learner=" + isLearner, "--peer-urls=" + third.peerUrl());
+            ClusterFixture.await(
+                    "the addition", TIMEOUT, () -> !cluster.layout().external().isEmpty());
+            String newId = cluster.layout().external().getFirst().id();
+
+            assertThat(run(isLearner ? 0 : 4, "status"))
+                    .contains(newId + " has never started", "etcd3 was removed", "wipe etcd3")
+                    .doesNotContain("permanently removed");
+
+            run(0, "wipe", "etcd3", "--yes");
+            assertThat(id(third)).isEqualTo(newId);
+            assertThat(cluster.layout().member("etcd3").isLearner()).isEqualTo(isLearner);
+            run(0, "promote", "etcd3");
+            assertThat(run(0, "status")).contains("healthy, 3 of 3").doesNotContain("Learner", "was removed");
+        }
     }
 
     private static String id(MemberLayout member) throws InterruptedException {

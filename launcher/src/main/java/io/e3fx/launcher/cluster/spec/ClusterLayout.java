@@ -102,6 +102,17 @@ public record ClusterLayout(
         return removed.stream().anyMatch(member -> member.name().equals(name));
     }
 
+    /** Returns the member that another client has added at this removed member's peer URL, if it has never started. */
+    public Optional<Member> successorOf(String name) {
+        if (!isRemoved(name)) {
+            return Optional.empty();
+        }
+        return external.stream()
+                .filter(Member::isUnstarted)
+                .filter(added -> added.peerUrls().contains(member(name).peerUrl()))
+                .findFirst();
+    }
+
     /** Throws if another client has removed the named member. */
     public void requireNotRemoved(String name) throws ClusterException {
         if (isRemoved(name)) {

@@ -58,7 +58,11 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
 
         /** Returns an entry with the same name and ports, marked as a new member that has yet to join. */
         public Entry joining() {
-            Origin next = origin == Origin.LEARNER ? Origin.LEARNER : Origin.JOINED;
+            return joining(origin == Origin.LEARNER);
+        }
+
+        public Entry joining(boolean isLearner) {
+            Origin next = isLearner ? Origin.LEARNER : Origin.JOINED;
             return new Entry(name, ports, preferredClientPort, next, Optional.of(new Unfinished.Joining()));
         }
 

@@ -29,17 +29,31 @@ record StoredMemberList(long raftIndex, List<Member> members) {
 
     /** Returns the member's entry; empty if it is not in the cluster. */
     Optional<Member> find(MemberLayout own) {
-        boolean hasLeft = Files.exists(own.dataDirectory().resolve("member", "left"));
+        if (Files.exists(own.dataDirectory().resolve("member", "left"))) {
+            // Whoever has its name or its peer URL now is a new member.
+            return Optional.empty();
+        }
         for (Member listed : members) {
-            boolean hasPeerUrl = listed.peerUrls().contains(own.peerUrl());
             // The peer URL is outdated until the first start after a move.
-            boolean isSame = hasPeerUrl || listed.name().equals(own.name());
-            // Another process may have replaced a member that has left. A place that nobody has taken yet is its own.
-            if (hasLeft ? hasPeerUrl && listed.isUnstarted() : isSame) {
+            boolean isSame =
+                    listed.peerUrls().contains(own.peerUrl()) || listed.name().equals(own.name());
+            if (isSame && !replaces(listed, own)) {
                 return Optional.of(listed);
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether the entry was added in place of a member that has not learned of its removal, because it was stopped. */
+    private static boolean replaces(Member listed, MemberLayout own) {
+        if (!listed.isUnstarted()) {
+            return false;
+        }
+        return read(own).stream()
+                .flatMap(known -> known.members().stream())
+                .filter(former -> former.name().equals(own.name()))
+                .filter(former -> former.peerUrls().contains(own.peerUrl()))
+                .anyMatch(former -> !former.id().equals(listed.id()));
     }
 
     private static Optional<StoredMemberList> read(MemberLayout member) {

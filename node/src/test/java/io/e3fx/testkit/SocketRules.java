@@ -31,11 +31,8 @@ public final class SocketRules {
                             .lookingAt()));
 
     @ArchTest
-    static final ArchRule onlySocketsSelectsAProxy = noClasses()
-            .that()
-            .doNotBelongToAnyOf(Sockets.class)
-            .should()
-            .callConstructor(Socket.class, Proxy.class);
+    static final ArchRule onlySocketsSelectsAProxy =
+            noClasses().that().doNotBelongToAnyOf(Sockets.class).should().callConstructor(Socket.class, Proxy.class);
 
     private SocketRules() {}
 }

@@ -3,6 +3,7 @@ package io.e3fx.app.session;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FirstChild;
+import io.e3fx.app.session.connection.MemberAddresses;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
@@ -55,7 +56,8 @@ public final class ClusterAccounts {
         }
     }
 
-    private static void readFirstKey(ConnectionSettings access) throws EtcdException, InterruptedException {
+    private static void readFirstKey(ConnectionSettings entered) throws EtcdException, InterruptedException {
+        ConnectionSettings access = MemberAddresses.reachable(entered);
         try (ClusterClient client = Clients.open(access, access.options())) {
             var _ = FirstChild.of(client, access.start());
         } catch (RejectedException rejected) {
@@ -98,7 +100,7 @@ public final class ClusterAccounts {
      */
     public static void completeInOtherKeyspace(ConnectionSettings own, AccountChange change)
             throws EtcdException, InterruptedException {
-        ConnectionSettings access = otherKeyspace(own);
+        ConnectionSettings access = MemberAddresses.reachable(otherKeyspace(own));
         try (ClusterClient client = Clients.open(access, access.options())) {
             try {
                 if (!isInEffect(own, client, change)) {

@@ -4,6 +4,7 @@ import io.e3fx.app.session.activity.ClusterActivity;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.ConnectionWriteRule;
+import io.e3fx.app.session.connection.MemberAddresses;
 import io.e3fx.app.session.connection.Polling;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.session.history.EtcdRevisions;
@@ -16,6 +17,7 @@ import io.e3fx.app.session.members.MemberData;
 import io.e3fx.app.session.members.MemberPoll;
 import io.e3fx.app.session.members.MemberPollLoop;
 import io.e3fx.app.session.members.MemberReads;
+import io.e3fx.app.session.members.StandIns;
 import io.e3fx.app.session.members.WatchLoop;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.members.WriteProbe;
@@ -170,12 +172,14 @@ public final class Session implements KeyspaceSession, RawRequests {
         }
         Consumer<MemberPoll> probing = polled -> {
             lastPoll = polled.cluster();
+            rememberMembers(polled.cluster());
             probe(polled.cluster());
             cluster.diverged(health.evidence().survey().divergedRevisions().keySet());
         };
         this.poll = new MemberPollLoop(
                 pollClient,
                 access,
+                new StandIns(access, anyClusterClient, cluster, this::useEndpoints),
                 watch,
                 TwinCheck.of(anyClusterClient),
                 facts.forPolls(POLL_RESPONSE),
@@ -191,6 +195,19 @@ public final class Session implements KeyspaceSession, RawRequests {
                         problem -> members.accept(
                                 MemberPoll.at(clock.instant(), new ObservedCluster(List.of(), Optional.of(problem))))));
         this.tunnel = access.hold();
+    }
+
+    private synchronized void rememberMembers(ObservedCluster view) {
+        Optional<String> id = cluster.id();
+        if (id.isEmpty() || view.upCount() == 0 || access.localId().isPresent()) {
+            return;
+        }
+        if (health.evidence().survey().clusters().size() > 1) {
+            // The user has yet to select one of the clusters.
+            access = access.withMembers(Optional.of(new MemberAddresses(id.get(), Map.of())));
+        } else {
+            access = access.withMembers(Optional.of(MemberAddresses.afterPoll(access, id.get(), view)));
+        }
     }
 
     /** Pauses or resumes the probes that follow each poll. Does not block. */

@@ -11,6 +11,7 @@ import io.e3fx.app.session.ClusterAccounts;
 import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.check.ConnectionCheck;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.MemberAddresses;
 import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.shell.settings.ClusterPins;
 import io.e3fx.app.shell.settings.OpenCluster;
@@ -294,19 +295,31 @@ final class ConnectionOpener {
 
         private void connect(Connection ready) {
             Optional<String> expectedId = pins.get().idOf(ready.origin());
-            running = context.background().request(() -> reach(ready, expectedId), Runnable::run, _ -> cancel());
+            Optional<MemberAddresses> members = knownMembers(ready);
+            running =
+                    context.background().request(() -> reach(ready, expectedId, members), Runnable::run, _ -> cancel());
             phase = Phase.CONNECTING;
             startNext();
         }
 
+        /** An address means the cluster that has it now. Only a saved connection or a reopened tab means its old one. */
+        private Optional<MemberAddresses> knownMembers(Connection ready) {
+            boolean meansOldCluster = ready.name().isEmpty()
+                    ? mode == Mode.RESTORE
+                    : pins.get().idOf(ready.origin()).isPresent();
+            return pins.get().membersOf(ready.origin()).filter(_ -> meansOldCluster);
+        }
+
         /** Blocks, and returns the action to run next on the FX thread. */
-        private Runnable reach(Connection ready, Optional<String> expectedId) throws InterruptedException {
+        private Runnable reach(Connection ready, Optional<String> expectedId, Optional<MemberAddresses> members)
+                throws InterruptedException {
             Runnable check = () -> dialogs.create(ready, target).showAndCheck(ready);
             try {
                 ConnectionSettings access = ready.form()
                         .access(tunnels)
                         .withEnvironment(context.environment())
-                        .expecting(expectedId);
+                        .expecting(expectedId)
+                        .withMembers(members);
                 Optional<ApiVersion> api = mode == Mode.CONNECT ? detectApi(access) : Optional.of(access.api());
                 return api.isEmpty()
                         ? () -> fail(check)
@@ -356,7 +369,10 @@ final class ConnectionOpener {
                 return () -> retry(ready);
             }
             boolean isAccepted = remembersPassword
-                    && new ConnectionCheck(access, context.environment().scheduler(), _ -> {})
+                    && new ConnectionCheck(
+                                    MemberAddresses.reachable(access),
+                                    context.environment().scheduler(),
+                                    _ -> {})
                             .run()
                             .hasAcceptedLogin();
             return () -> finishSignIn(ready, show, isAccepted);

@@ -37,7 +37,9 @@ public final class Tunnels implements AutoCloseable {
 
     private Attempt attempt(ProcessTunnel tunnel) {
         return switch (tunnel.route()) {
-            case Route.Ssh ssh -> new SshAttempt(program, loginPath, ssh, prompts, (socks, files) -> tunnel.ready(Optional.of(socks), files));
+            case Route.Ssh ssh ->
+                new SshAttempt(
+                        program, loginPath, ssh, prompts, (socks, files) -> tunnel.ready(Optional.of(socks), files));
             case Route.Command command ->
                 new CommandAttempt(command, loginPath, claimedPorts, () -> tunnel.ready(Optional.empty(), Map.of()));
         };

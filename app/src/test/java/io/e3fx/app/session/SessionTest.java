@@ -8,6 +8,7 @@ import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionFinding;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.MemberPollLoop;
+import io.e3fx.app.session.members.StandIns;
 import io.e3fx.app.session.members.WatchLoop;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
@@ -226,7 +227,15 @@ class SessionTest {
                     _ -> {},
                     kit.clock());
             MemberPollLoop poll = new MemberPollLoop(
-                    other, access, watch, TwinCheck.of(other), _ -> Optional.empty(), interrupted, _ -> {}, _ -> {});
+                    other,
+                    access,
+                    new StandIns(access, other, access.newIdentity(new PasswordGuard.Sightings()), _ -> {}),
+                    watch,
+                    TwinCheck.of(other),
+                    _ -> Optional.empty(),
+                    interrupted,
+                    _ -> {},
+                    _ -> {});
             poll.run();
             assertThat(Thread.interrupted()).as("the interrupt is preserved").isTrue();
         }

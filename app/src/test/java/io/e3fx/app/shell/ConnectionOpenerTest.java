@@ -98,7 +98,7 @@ class ConnectionOpenerTest {
                 tunnels,
                 new MemoryKeychain().passwords(),
                 new SimpleObjectProperty<>(List.of()),
-                () -> new ClusterPins(List.of()),
+                () -> ClusterPins.NONE,
                 _ -> {},
                 (_, _) -> {
                     throw new AssertionError("no dialog is expected");

@@ -37,10 +37,10 @@ public final class ClusterIdentity {
     private final PasswordGuard passwordGuard;
     private final String directory;
     private final Scheduler clock;
-    private final Optional<String> expectedId;
     private final SequencedMap<Endpoint, Rollback> rollbacks = new LinkedHashMap<>();
     private final Map<Endpoint, Long> verifiedNanos = new ConcurrentHashMap<>();
     private final Set<Endpoint> diverged = ConcurrentHashMap.newKeySet();
+    private Optional<String> expectedId;
     private Optional<String> id = Optional.empty();
     private long newestIndex;
     private boolean isRetired;
@@ -66,6 +66,12 @@ public final class ClusterIdentity {
 
     private synchronized Optional<String> pinnedId() {
         return id.or(() -> expectedId);
+    }
+
+    /** Pins the identity to this cluster. Returns false, and changes nothing, if it is pinned to another one. */
+    public synchronized boolean expect(String clusterId) {
+        expectedId = pinnedId().or(() -> Optional.of(clusterId));
+        return expectedId.get().equals(clusterId);
     }
 
     /** Returns the guard that lets only the pinned cluster have the password. */

@@ -124,7 +124,10 @@ class OutsideChangesIT {
             }
             etcdctl(first, "member", "remove", oldId);
             ClusterFixture.await(
-                    "the exit", TIMEOUT, () -> !Sockets.accepts(new InetSocketAddress("127.0.0.1", third.ports().peerPort()), 1000));
+                    "the exit",
+                    TIMEOUT,
+                    () -> !Sockets.accepts(
+                            new InetSocketAddress("127.0.0.1", third.ports().peerPort()), 1000));
             etcdctl(first, "member", "add", "etcd3", "--learner=" + isLearner, "--peer-urls=" + third.peerUrl());
             ClusterFixture.await(
                     "the addition", TIMEOUT, () -> !cluster.layout().external().isEmpty());

@@ -3,12 +3,14 @@ package io.e3fx.app.session.check;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FirstChild;
+import io.e3fx.app.session.connection.MemberAddresses;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.tree.TreePath;
+import java.util.List;
 import java.util.Optional;
 
 /** Detects whether to open a cluster with the v2 or the v3 API. Stateless. */
@@ -26,12 +28,26 @@ public final class ApiSearch {
 
     /**
      * Selects the API that the cluster seems to use. An API with keys is preferred, then one that denies access, then
-     * an empty one. In a tie, v3 wins. Blocks.
+     * an empty one. In a tie, v3 wins. If no entered address responds, a remembered member decides. Blocks.
      *
      * @return empty if v3 does not respond and v2 is empty or unavailable. An empty v2 is not a safe choice, because a
      *     proxy that blocks gRPC may be hiding v3 keys.
      */
     public static Optional<ApiVersion> of(ConnectionSettings access) throws InterruptedException {
+        Optional<ApiVersion> found = atEndpoints(access);
+        if (found.isPresent()) {
+            return found;
+        }
+        for (ApiVersion api : List.of(ApiVersion.V3, ApiVersion.V2)) {
+            ConnectionSettings others = MemberAddresses.reachable(access.with(api));
+            if (!others.endpoints().equals(access.endpoints())) {
+                return atEndpoints(others);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<ApiVersion> atEndpoints(ConnectionSettings access) throws InterruptedException {
         // Try gRPC first, so that no HTTP request goes to a port that serves only gRPC.
         Use v3 = probe(access.with(ApiVersion.V3), false);
         Use v2 = probe(access.with(ApiVersion.V2), true);

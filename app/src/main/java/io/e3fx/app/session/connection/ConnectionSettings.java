@@ -51,6 +51,7 @@ import javax.net.ssl.SSLContext;
  *     connection
  * @param metricsUrl the scheme, host and port of a separate metrics listener
  * @param expectedId etcd's ID of the only cluster to accept; absent to accept the first one that responds
+ * @param members where other members have been found; absent if that is unknown
  */
 public record ConnectionSettings(
         List<Endpoint> endpoints,
@@ -64,7 +65,8 @@ public record ConnectionSettings(
         Optional<ProcessTunnel> via,
         Optional<URI> metricsUrl,
         Environment environment,
-        Optional<String> expectedId) {
+        Optional<String> expectedId,
+        Optional<MemberAddresses> members) {
 
     /** The TLS files and their parsed contents. */
     public record Tls(
@@ -88,6 +90,7 @@ public record ConnectionSettings(
     public ConnectionSettings {
         endpoints = List.copyOf(endpoints);
         cautions = Set.copyOf(cautions);
+        members = members.filter(known -> expectedId.stream().allMatch(known.clusterId()::equals));
         if (endpoints.isEmpty()) {
             throw new IllegalArgumentException("a connection requires an address");
         }
@@ -115,6 +118,7 @@ public record ConnectionSettings(
                 Optional.empty(),
                 Optional.empty(),
                 Environment.SYSTEM,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -172,6 +176,7 @@ public record ConnectionSettings(
             next.endpoints = selected.addresses();
             next.addresses = new AddressMap(mapped);
             next.expectedId = selected.id();
+            next.members = Optional.empty();
         });
     }
 
@@ -196,7 +201,12 @@ public record ConnectionSettings(
     }
 
     public ConnectionSettings forAnyCluster() {
-        return expecting(Optional.empty());
+        return expecting(Optional.empty()).withMembers(Optional.empty());
+    }
+
+    /** Ignores those of another cluster than the expected one. */
+    public ConnectionSettings withMembers(Optional<MemberAddresses> known) {
+        return copy(next -> next.members = known);
     }
 
     public Scheduler scheduler() {
@@ -434,7 +444,8 @@ public record ConnectionSettings(
                 next.via,
                 next.metricsUrl,
                 next.environment,
-                next.expectedId);
+                next.expectedId,
+                next.members);
     }
 
     /** The components of a copy. They start as the fields, because v2's accessors would lose the v3 start and separator. */
@@ -451,5 +462,6 @@ public record ConnectionSettings(
         Optional<URI> metricsUrl = ConnectionSettings.this.metricsUrl;
         Environment environment = ConnectionSettings.this.environment;
         Optional<String> expectedId = ConnectionSettings.this.expectedId;
+        Optional<MemberAddresses> members = ConnectionSettings.this.members;
     }
 }

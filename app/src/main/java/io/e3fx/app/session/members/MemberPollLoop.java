@@ -26,6 +26,7 @@ import java.util.function.Consumer;
 public final class MemberPollLoop implements Runnable {
 
     private final ConnectionSettings access;
+    private final StandIns standIns;
     private final WatchLoop watch;
     private final PollPace pace;
     private final ExecutorService executor;
@@ -50,6 +51,7 @@ public final class MemberPollLoop implements Runnable {
     public MemberPollLoop(
             ClusterClient client,
             ConnectionSettings access,
+            StandIns standIns,
             WatchLoop watch,
             TwinCheck twins,
             PeerConnections.Metrics metrics,
@@ -58,6 +60,7 @@ public final class MemberPollLoop implements Runnable {
             Consumer<? super Map<Endpoint, ObservedState>> stateListener) {
 
         this.access = access;
+        this.standIns = standIns;
         this.watch = watch;
         this.pace = watch.pace();
         this.stateListener = stateListener;
@@ -129,8 +132,11 @@ public final class MemberPollLoop implements Runnable {
             if (forgetsPeers) {
                 observer.forgetPeers();
             }
-            observer.useAddresses(access.current().enteredAddresses());
-            ObservedCluster view = observer.poll(executor, this::withIndexes, stateListener);
+            ObservedCluster view = observe();
+            if (standIns.afterPoll(view)) {
+                view = observe();
+                watch.retryNow();
+            }
             if (view.failure().filter(EtcdException::needsLogin).isPresent()) {
                 isDenied = true;
             }
@@ -138,6 +144,11 @@ public final class MemberPollLoop implements Runnable {
         } finally {
             observing.unlock();
         }
+    }
+
+    private ObservedCluster observe() throws InterruptedException {
+        observer.useAddresses(standIns.addresses());
+        return observer.poll(executor, this::withIndexes, stateListener);
     }
 
     /**

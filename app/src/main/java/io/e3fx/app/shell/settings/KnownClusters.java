@@ -109,7 +109,11 @@ public record KnownClusters(
     }
 
     KnownClusters withOpen(List<OpenCluster> pages) {
-        return new KnownClusters(connections, pages, recent, tabs, production, marks, keyspaces, browsing, pins);
+        KnownClusters next =
+                new KnownClusters(connections, pages, recent, tabs, production, marks, keyspaces, browsing, pins);
+        // Once its tab is closed, an address no longer stands for that cluster.
+        List<Origin> inUse = next.originsInUse();
+        return next.with(pins.withMembersOnlyOf(origin -> !origin.name().isEmpty() || inUse.contains(origin)));
     }
 
     /** Records the keyspace that the user selected at this address. */
@@ -168,13 +172,19 @@ public record KnownClusters(
         return new KnownClusters(connections, open, recent, tabs, production, marks, keyspaces, browsing, next);
     }
 
-    /** Omits the pin of a deleted connection without a tab. */
-    List<ClusterPins.Pin> pinsInUse() {
-        List<String> names = Stream.concat(connections.stream(), openConnections().stream())
-                .map(Connection::name)
-                .toList();
-        return pins.all().stream()
+    /** Omits what belongs to a deleted connection without a tab. */
+    ClusterPins pinsInUse() {
+        List<Origin> inUse = originsInUse();
+        List<String> names = inUse.stream().map(Origin::name).toList();
+        List<ClusterPins.Pin> kept = pins.all().stream()
                 .filter(pin -> names.contains(pin.connection().name()))
+                .toList();
+        return new ClusterPins(kept, pins.members()).withMembersOnlyOf(inUse::contains);
+    }
+
+    private List<Origin> originsInUse() {
+        return Stream.concat(connections.stream(), openConnections().stream())
+                .map(Connection::origin)
                 .toList();
     }
 

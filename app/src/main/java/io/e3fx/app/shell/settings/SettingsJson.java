@@ -9,7 +9,6 @@ import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.session.connection.Address;
 import io.e3fx.app.session.connection.Format1;
-import io.e3fx.app.session.connection.Origin;
 import io.e3fx.app.shell.settings.KnownClusters.Marks;
 import io.e3fx.app.ui.RecentExports;
 import io.e3fx.client.ApiVersion;
@@ -39,6 +38,7 @@ final class SettingsJson {
     static String render(Settings settings) {
         Settings.Dividers dividers = settings.dividers();
         KnownClusters clusters = settings.clusters();
+        ClusterPins pins = clusters.pinsInUse();
         JsonObject columns = JsonObject.EMPTY;
         for (Map.Entry<ColumnWidths.Column, Double> width :
                 dividers.columns().widths().entrySet()) {
@@ -91,9 +91,9 @@ final class SettingsJson {
                                 .map(each -> json(each.getKey(), each.getValue()))
                                 .toList())
                 .with("connections", json(clusters.connections()))
-                .with(
-                        "clusterIds",
-                        clusters.pinsInUse().stream().map(SettingsJson::pinJson).toList())
+                .with("clusterIds", PinsJson.ids(pins))
+                // Needs no new format: if an older release drops it, the members are recorded again.
+                .with("memberAddresses", PinsJson.members(pins))
                 .with("selectedTab", settings.selectedTab())
                 .with("open", clusters.open().stream().map(SettingsJson::json).toList());
         // Omit the bounds of a window that was never shown, because its position is NaN.
@@ -113,7 +113,7 @@ final class SettingsJson {
      * never overwrite a file in a newer format.
      */
     private static int version(KnownClusters clusters) {
-        if (!clusters.pinsInUse().isEmpty()) {
+        if (!clusters.pinsInUse().all().isEmpty()) {
             return 6;
         }
         int ofTabs = clusters.open().stream().anyMatch(OpenCluster.Saved.class::isInstance) ? 5 : 2;
@@ -171,18 +171,6 @@ final class SettingsJson {
         return name.isEmpty()
                 ? OpenCluster.link(own, saved)
                 : new OpenCluster.Saved(name, own.api(), own.form().user(), json.text("start"));
-    }
-
-    private static JsonObject pinJson(ClusterPins.Pin pin) {
-        return JsonObject.EMPTY
-                .with("connection", pin.connection().name())
-                .with("addresses", Address.texts(pin.connection().addresses()))
-                .with("cluster", pin.clusterId());
-    }
-
-    private static ClusterPins.Pin pin(JsonObject json) {
-        return new ClusterPins.Pin(
-                new Origin(json.text("connection"), Address.ofTexts(json.texts("addresses"))), json.text("cluster"));
     }
 
     private static List<JsonObject> seenJson(List<ProductionMarks.Seen> clusters) {
@@ -306,9 +294,7 @@ final class SettingsJson {
                         marks(json),
                         keyspaces(json),
                         browsing(json),
-                        new ClusterPins(json.objects("clusterIds").stream()
-                                .map(SettingsJson::pin)
-                                .toList())),
+                        PinsJson.parse(json.objects("clusterIds"), json.objects("memberAddresses"))),
                 json.text("selectedTab"));
     }
 

@@ -183,7 +183,7 @@ public final class SettingsStore {
 
     /** Forgets the clusters of deleted connections that have no tab, so that a new namesake does not inherit one. */
     public void forgetUnusedPins() {
-        rememberPins(new ClusterPins(clusters.get().pinsInUse()));
+        rememberPins(clusters.get().pinsInUse());
     }
 
     public void rememberPins(ClusterPins pins) {

@@ -169,6 +169,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         keysPage.follow(permissions);
         subscriptions.add(permissions.follow());
         subscriptions.add(production.follow());
+        subscriptions.add(MemberRecording.follow(page, cluster.members().clusterProperty(), settingsStore));
         subscriptions.watch(safeguard().markedProperty(), isMarked -> pseudoClassStateChanged(PRODUCTION, isMarked));
         subscriptions.add(ClusterIdentification.restore(page, banners(), cluster, settingsStore));
         commands.denyAllWhen(visibleProperty()

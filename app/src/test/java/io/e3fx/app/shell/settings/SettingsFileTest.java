@@ -12,10 +12,12 @@ import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.session.RecordedFiles;
 import io.e3fx.app.session.connection.Address;
+import io.e3fx.app.session.connection.MemberAddresses;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.RecentExports;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tls.TlsFiles;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.json.JsonObject;
 import io.e3fx.os.OperatingSystem;
@@ -265,7 +267,12 @@ class SettingsFileTest {
                                         List.of(TreePath.of("/open")),
                                         Map.of(TreePath.ROOT, List.of("a.b", "c")),
                                         Optional.of(TreePath.of("/open")))),
-                        ClusterPins.NONE.with(ORDERS.origin(), Optional.of("c1"))),
+                        ClusterPins.NONE
+                                .with(ORDERS.origin(), Optional.of("c1"))
+                                .withMembers(
+                                        ORDERS.origin(),
+                                        Optional.of(new MemberAddresses(
+                                                "c1", Map.of("b2", Endpoint.parse("https://[::1]:22379")))))),
                 "open:1");
         SettingsFile file = new SettingsFile(folder.resolve("new"));
         file.save(settings);

@@ -51,6 +51,13 @@ public interface ClusterClient extends AutoCloseable {
         return Optional.empty();
     }
 
+    /**
+     * Asks any address for its cluster ID, without a password or a token.
+     *
+     * @return empty if the server responds, but does not reveal the ID
+     */
+    Optional<String> guestClusterId(Endpoint address) throws EtcdException, InterruptedException;
+
     /** Returns access to the keys with {@linkplain Retries#brief brief retries}, valid until this client is closed. */
     KeyAccess keys();
 

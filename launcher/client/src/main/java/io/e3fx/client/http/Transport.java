@@ -4,6 +4,8 @@ import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.EndpointRotation;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.WriteRule;
 import io.e3fx.client.transport.Endpoint;
@@ -171,16 +173,28 @@ public final class Transport implements AutoCloseable {
      * neither reveals its ID over HTTP nor has any use for the password.
      */
     private boolean checkRecipient(Endpoint endpoint) throws IOException, InterruptedException {
-        GuestReply reply = askAsGuest(endpoint, Request.get("/v2/members"));
+        GuestReply reply = identify(endpoint);
         boolean lacksV2 = reply.isUnknownPath();
-        if (reply.clusterId().isEmpty()) {
-            // A proxy may forward only the keys.
-            reply = askAsGuest(endpoint, Request.ofKey(Request.Method.GET, directory() + Request.NO_KEY));
-            lacksV2 = lacksV2 && reply.isUnknownPath();
-        }
         options.passwordGuard().check(endpoint, reply.clusterId());
         options.passwordGuard().checkedHttp(endpoint, !lacksV2);
         return !lacksV2;
+    }
+
+    /** See {@link io.e3fx.client.cluster.ClusterClient#guestClusterId}. */
+    public Optional<String> guestClusterId(Endpoint address) throws EtcdException, InterruptedException {
+        return new EndpointRotation(List.of(address), writeRule())
+                .execute(true, this::identify)
+                .clusterId();
+    }
+
+    private GuestReply identify(Endpoint endpoint) throws NotSentException, InterruptedException {
+        GuestReply members = askAsGuest(endpoint, Request.get("/v2/members"));
+        if (members.clusterId().isPresent()) {
+            return members;
+        }
+        // A proxy may forward only the keys.
+        GuestReply key = askAsGuest(endpoint, Request.ofKey(Request.Method.GET, directory() + Request.NO_KEY));
+        return new GuestReply(key.clusterId(), members.isUnknownPath() && key.isUnknownPath());
     }
 
     private record GuestReply(Optional<String> clusterId, boolean isUnknownPath) {}

@@ -108,6 +108,11 @@ public final class V2Client implements ClusterClient {
     }
 
     @Override
+    public Optional<String> guestClusterId(Endpoint address) throws EtcdException, InterruptedException {
+        return transport.guestClusterId(address);
+    }
+
+    @Override
     public void useEndpoints(List<Endpoint> endpoints) {
         failover.useEndpoints(endpoints);
     }

@@ -149,6 +149,11 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     @Override
+    public Optional<String> guestClusterId(Endpoint address) throws EtcdException, InterruptedException {
+        return calls.guestClusterId(address);
+    }
+
+    @Override
     public V3Client withOwnLogin(Endpoint endpoint) {
         return new V3Client(calls.withOwnLogin(endpoint), false);
     }

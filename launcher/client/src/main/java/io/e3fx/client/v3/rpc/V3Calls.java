@@ -465,6 +465,17 @@ public final class V3Calls {
                 .execute(true, _ -> asUser(address, V3Method.STATUS, token -> transport.routing(address, token)));
     }
 
+    /** See {@link io.e3fx.client.cluster.ClusterClient#guestClusterId}. */
+    public Optional<String> guestClusterId(Endpoint address) throws EtcdException, InterruptedException {
+        return via(address).execute(true, _ -> {
+            try {
+                return GuestIdentity.read(transport, address);
+            } catch (GrpcException _) {
+                return Optional.empty();
+            }
+        });
+    }
+
     /** Whether the member is known to have {@linkplain ClusterIdentity#diverged diverged} from others. */
     public boolean hasDiverged(Endpoint member) {
         return options.cluster().filter(cluster -> cluster.hasDiverged(member)).isPresent();

@@ -30,8 +30,25 @@ public final class ClusterIdentity {
      */
     static final Duration VERIFICATION_TTL = Duration.ofMillis(100);
 
-    /** A member reported a lower index than the cluster had reported before. */
-    public record Rollback(long fromIndex, long toIndex) {}
+    /**
+     * A member lacks a change that the cluster had reported before.
+     *
+     * @param toIndex the member's index now
+     */
+    public record Rollback(long fromIndex, long toIndex) {
+
+        /** Whether other changes have taken the place of the lost ones, so that it is unknown how far it went back. */
+        public boolean hasCaughtUp() {
+            return toIndex >= fromIndex;
+        }
+
+        String describe(String unit) {
+            if (hasCaughtUp()) {
+                return "the cluster was rolled back to before " + unit + " " + fromIndex;
+            }
+            return "the cluster was rolled back from " + unit + " " + fromIndex + " to " + toIndex;
+        }
+    }
 
     private final MemberVersions versions = new MemberVersions();
     private final PasswordGuard passwordGuard;
@@ -110,6 +127,12 @@ public final class ClusterIdentity {
         return rollbacks.values().stream().findFirst();
     }
 
+    /** Permanently rejects all members, because a linearizable read at this one has shown another history. */
+    public synchronized void retire(Endpoint member, Rollback rollback) {
+        rollbacks.putIfAbsent(member, rollback);
+        var _ = retireIfRolledBack();
+    }
+
     /**
      * Records that these members belong to the cluster, although their revisions differ. One that is behind still
      * serves no keys, but it may report its status and its hash.
@@ -163,9 +186,7 @@ public final class ClusterIdentity {
         if (isRetired || rollbacks.containsKey(member) || rollbacks.containsKey(member.toAnyMember())) {
             Rollback rollback =
                     rollbacks.getOrDefault(member, rollbacks.firstEntry().getValue());
-            throw new OtherClusterException(
-                    FailureCause.OTHER,
-                    "the cluster was rolled back from index " + rollback.fromIndex() + " to " + rollback.toIndex());
+            throw new OtherClusterException(FailureCause.OTHER, rollback.describe("index"));
         }
         id = id.or(() -> reportedId);
         newestIndex = Math.max(newestIndex, index.orElse(0));

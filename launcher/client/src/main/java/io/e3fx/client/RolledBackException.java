@@ -1,14 +1,11 @@
 package io.e3fx.client;
 
-/** The cluster is at an earlier revision than before, so the connection can no longer be used. */
+/** The cluster has lost changes that it had reported, so the connection can no longer be used. */
 public final class RolledBackException extends ClientException {
     private final transient ClusterIdentity.Rollback rollback;
 
     public RolledBackException(ClusterIdentity.Rollback rollback) {
-        super(
-                Reason.ROLLED_BACK,
-                "the cluster was rolled back from revision " + rollback.fromIndex() + " to " + rollback.toIndex()
-                        + ", as by a restore");
+        super(Reason.ROLLED_BACK, rollback.describe("revision") + ", as by a restore");
         this.rollback = rollback;
     }
 

@@ -2,6 +2,7 @@ package io.e3fx.app.session.members;
 
 import io.e3fx.client.ClientException;
 import io.e3fx.client.ClusterIdentity;
+import io.e3fx.client.ClusterIdentity.Rollback;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
@@ -10,6 +11,7 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.RolledBackException;
 import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
@@ -61,6 +63,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private Optional<Reason> reported = Optional.empty();
     private final WatchBudget budget = new WatchBudget();
     private final Interests interests = new Interests();
+    private final LastPut lastPut = new LastPut();
 
     /** Measures the watch on all keys. It outlasts a reconnect, because an overloaded link can cause one. */
     private WatchBudget.Meter meter;
@@ -302,6 +305,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private EtcdException watch(Reply<?> confirmed) throws EtcdException, InterruptedException {
         ClusterClient member = client.via(confirmed.endpoint());
         long newestIndex = confirmed.etcdIndex().orElse(0);
+        requireSameHistory(member, newestIndex);
         try {
             return follow(member, newestIndex);
         } catch (RejectedException rejected) {
@@ -310,6 +314,20 @@ public final class WatchLoop implements Runnable, AutoCloseable {
             }
             nextIndex = 0;
             return follow(member, newestIndex);
+        }
+    }
+
+    /** v2 keeps no history to compare with. */
+    private void requireSameHistory(ClusterClient member, long newestIndex) throws EtcdException, InterruptedException {
+        Optional<Revisions> history = member.keys().revisions();
+        if (history.isEmpty()) {
+            return;
+        }
+        OptionalLong lost = lastPut.lostRevision(history.get());
+        if (lost.isPresent()) {
+            Rollback rollback = new Rollback(lost.getAsLong(), newestIndex);
+            cluster.retire(member.endpoints().getFirst(), rollback);
+            throw new RolledBackException(rollback);
         }
     }
 
@@ -424,6 +442,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private void publish(Event event) {
         cluster.committed(event.revision());
         nextIndex = event.revision() + 1;
+        lastPut.record(event);
         if (!isRepeated(event)) {
             interests.changed(event);
             sink.accept(new WatchUpdate.Changed(event));

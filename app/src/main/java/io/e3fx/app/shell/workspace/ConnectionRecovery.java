@@ -49,7 +49,8 @@ final class ConnectionRecovery {
 
     private void reload(Rollback rollback) {
         replacePage.run();
-        String text = page.text("rolledBack", Texts.number(rollback.fromIndex()), Texts.number(rollback.toIndex()));
+        String message = rollback.hasCaughtUp() ? "rolledBack.caughtUp" : "rolledBack";
+        String text = page.text(message, Texts.number(rollback.fromIndex()), Texts.number(rollback.toIndex()));
         // Show a toast as well as the persistent notice, because a draft's conflict banner may hide the notice.
         page.host().warn(text);
         page.host().notice(page.cluster(), Optional.of(new Notice(text, () -> {}, () -> {})));

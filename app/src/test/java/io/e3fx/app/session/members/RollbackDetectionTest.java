@@ -19,14 +19,17 @@ import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
+import io.e3fx.testkit.TestMember;
 import io.e3fx.testkit.Writes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the detection of a rollback, which happens when a cluster is restored to an older revision. Detection must work
@@ -93,6 +96,48 @@ class RollbackDetectionTest {
         assertThat(read.resultNow().etcdIndex()).hasValue(older);
         assertThat(identity.retireIfRolledBack()).isEmpty();
         assertThat(identity.newestIndex()).isEqualTo(newer);
+    }
+
+    /** Undo compares only the mod revision, which the other client's write has too. */
+    @Test
+    void detectsRollbackAfterWhichTheRevisionHasCaughtUp() throws Exception {
+        var backup = cluster.state();
+        ClusterClient client = watch(ApiVersion.V3);
+        long lost = put(ApiVersion.V3);
+
+        duringOutage(() -> {
+            cluster.restore(backup);
+            cluster.put("/k", "another client's value");
+            cluster.put("/other", "v");
+        });
+
+        assertRolledBack(lost, lost + 1);
+        assertThatThrownBy(() -> Writes.applied(client, PUT)).isInstanceOf(UnavailableException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void doesNotMistakeLaterWritesForRollback(boolean isCompacted) throws Exception {
+        watch(ApiVersion.V3);
+        put(ApiVersion.V3);
+
+        duringOutage(() -> {
+            cluster.put("/k", "another client's value");
+            cluster.delete("/k");
+            if (isCompacted) {
+                cluster.compact(cluster.revision());
+            }
+        });
+
+        assertThat(updates).last().isInstanceOf(WatchUpdate.Live.class);
+    }
+
+    private void duringOutage(Runnable changes) {
+        cluster.members().forEach(TestMember::kill);
+        kit.clock().advance(Duration.ofSeconds(5));
+        cluster.members().forEach(TestMember::start);
+        changes.run();
+        kit.clock().advance(Duration.ofSeconds(30));
     }
 
     private ClusterClient watch(ApiVersion api) {

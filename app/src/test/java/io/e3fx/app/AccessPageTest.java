@@ -7,6 +7,7 @@ import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.auth.Accounts;
+import io.e3fx.json.JsonObject;
 import io.e3fx.node.v3.V3AuthChange;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
@@ -203,7 +204,12 @@ class AccessPageTest extends KitWindow {
     }
 
     private void expectLine(String kind, String subject, String outcome) {
-        String line = String.join("\t", kind, subject, "0", "0", outcome);
+        String line = JsonObject.EMPTY
+                .with("kind", kind)
+                .with("subject", subject)
+                .with("outcome", outcome)
+                .toString()
+                .replaceAll("^\\{|}$", "");
         driver.expect(line, () -> {
             try (Stream<Path> files = Files.walk(home)) {
                 Optional<Path> log = files.filter(

@@ -184,7 +184,7 @@ class BulkBenchmark {
                     () -> FxExtension.onFx(() -> driver.workspace()
                             .cluster()
                             .tasks()
-                            .start(label, 0, job, report -> ChangeResult.of(report, WrittenKeys.NONE), _ -> {})),
+                            .start(label, job, report -> ChangeResult.of(report, WrittenKeys.NONE), _ -> {})),
                     driver);
         }
     }

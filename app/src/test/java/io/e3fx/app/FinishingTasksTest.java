@@ -158,7 +158,7 @@ class FinishingTasksTest extends EditorWindow {
         driver.click("#changeLog-copy");
 
         assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
-                .contains("Import  /app/a  Applied");
+                .contains("Import  keys.properties: /app/a  Applied");
     }
 
     @Test

@@ -9,12 +9,14 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.json.JsonObject;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
@@ -80,7 +82,10 @@ class LocalControlsTest extends KitWindow {
         driver.advance(Duration.ofSeconds(10));
         List.copyOf(driver.dialogs()).forEach(driver::cancel);
 
-        assertThat(loggedLines()).contains("Kill the leader\t0\t0\tFAILED", "Share with other computers");
+        assertThat(logged())
+                .anyMatch(line -> line.text("subject").equals("Kill the leader")
+                        && line.text("outcome").equals("FAILED"))
+                .anyMatch(line -> line.text("subject").startsWith("Share with other computers"));
     }
 
     @Test
@@ -94,13 +99,19 @@ class LocalControlsTest extends KitWindow {
         driver.choose(AppCommand.HEAL_ALL);
         driver.advance(Duration.ofSeconds(5));
 
-        assertThat(loggedLines().lines().skip(1).map(line -> line.split("\t")[4]))
+        assertThat(logged())
+                .filteredOn(line -> !line.text("outcome").equals("UNKNOWN"))
+                .extracting(line -> line.text("subject"))
                 .containsExactly("all running members: Client delay +200 ms", "all running members: Heal");
     }
 
-    private String loggedLines() throws IOException {
+    private List<JsonObject> logged() throws IOException {
         try (Stream<Path> logs = Files.list(home.resolve("changes"))) {
-            return Files.readString(logs.findFirst().orElseThrow());
+            List<JsonObject> lines = new ArrayList<>();
+            for (String line : Files.readAllLines(logs.findFirst().orElseThrow())) {
+                lines.add(JsonObject.parse(line));
+            }
+            return lines.subList(1, lines.size());
         }
     }
 

@@ -1,22 +1,30 @@
 package io.e3fx.app;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
+import io.e3fx.app.console.RequestsTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Link;
+import io.e3fx.app.session.KeySource;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.files.Folders;
 import io.e3fx.testkit.SentRequest;
+import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -41,8 +49,9 @@ class MyChangesTest extends KitWindow {
         driver.open("changes");
         driver.expect("no row", () -> driver.shows("All has 1 earlier change."));
         driver.click("#changeLog-ALL");
-        driver.expect("the keys", () -> driver.shows("/shop/added, price, stock") && driver.shows("/shop/stock"));
-        assertThat(driver.isUsable("#changes-undo")).isFalse();
+        driver.expect(
+                "the keys", () -> driver.shows("3 keys in /shop/: added, price, stock") && driver.shows("/shop/stock"));
+        assertThat(driver.shows("Undo")).isFalse();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#changes-restore");
         driver.expect("the preview", () -> driver.shows("1 written again since"));
@@ -59,7 +68,7 @@ class MyChangesTest extends KitWindow {
     }
 
     @Test
-    void changeOfMoreKeysThanItsLineNamesIsFoundInItsDirectory() throws Throwable {
+    void lineOfManyKeysCountsThemFirstAndNamesAFew() throws Throwable {
         List<String> keys =
                 IntStream.range(0, 300).mapToObj(i -> "/jobs/job-" + i).toList();
         keys.forEach(key -> put(key, "old"));
@@ -69,7 +78,9 @@ class MyChangesTest extends KitWindow {
         restart(() -> {});
 
         driver.open("changes");
-        assertThat(copied()).containsPattern("Import  /jobs/job-0, .* and others in /jobs/  300 keys  Applied");
+        assertThat(copied())
+                .contains("Import  300 keys: /jobs/job-0, /jobs/job-1, /jobs/job-10 and others in /jobs/  Applied");
+        driver.expect("all keys", () -> listedKeyCount() == 300);
         driver.click("#changes-restore");
         driver.click("Restore 300 keys, overwriting 300");
 
@@ -78,17 +89,155 @@ class MyChangesTest extends KitWindow {
     }
 
     @Test
-    void offersNoGuessIfAnotherClientWroteInTheDirectoryMeanwhile() throws Throwable {
-        List<String> keys =
-                IntStream.range(0, 300).mapToObj(i -> "/jobs/job-" + i).toList();
-        previewImport(keys);
+    void restoresOnlyItsOwnKeysAlthoughAnotherClientWroteAmongThem() throws Throwable {
+        importBesideAnotherClient();
+        restart(() -> {});
+
+        driver.open("changes");
+        driver.click("#changes-restore");
+        driver.click("#differences-DELETE");
+        driver.click("Delete 300 keys");
+
+        assertThat(values()).containsOnlyKeys("/jobs/theirs");
+    }
+
+    @Test
+    void offersTimeTravelIfTheListOfKeysIsGoneAndTheHistoryCannotReplaceIt() throws Throwable {
+        put("/jobs/job-0", "old");
+        importBesideAnotherClient();
+        restart(() -> Folders.delete(home.resolve("changes/keys")));
+
+        driver.open("changes");
+        driver.click("#changes-restore");
+        driver.expect("the reason", () -> driver.showsPartly("does not show which the others are"));
+        driver.click("#restoreChange-travel");
+
+        driver.expect(
+                "the past",
+                () -> driver.workspace().cluster().source() instanceof KeySource.Past(long revision, var _)
+                        && revision == 2);
+    }
+
+    private void importBesideAnotherClient() {
+        previewImport(IntStream.range(0, 300).mapToObj(i -> "/jobs/job-" + i).toList());
         // The first attempt is one transaction, which the member rejects as too large.
         cluster.traffic().beforeNext(SentRequest::isWrite, () -> {});
         cluster.traffic().beforeNext(SentRequest::isWrite, () -> {});
         cluster.traffic().beforeNext(SentRequest::isWrite, () -> put("/jobs/theirs", "new"));
         driver.click("#dialog-action");
+    }
 
-        assertNoRestore("does not show which the others are");
+    @Test
+    void takesNoPutOfAnotherClientForMyDeleteAfterTheClusterWasRestored() throws Throwable {
+        put("/motd", "old");
+        var backup = cluster.state();
+        connect();
+        driver.reveal("/motd");
+        driver.choose(AppCommand.DELETE);
+        driver.click("#dialog-action");
+        restart(() -> {
+            cluster.restore(backup);
+            put("/motd", "theirs");
+        });
+
+        assertNoRestore("the history of this cluster does not have it");
+    }
+
+    @Test
+    void changeDuringWhichTheAppIsKilledHasAnUnknownOutcome() throws Throwable {
+        connect();
+        AtomicReference<String> atWrite = new AtomicReference<>();
+        cluster.traffic()
+                .beforeNext(
+                        SentRequest::isWrite,
+                        () -> atWrite.set(contentOf(logFile().toFile(), UTF_8)));
+        create("/a");
+        restart(() -> Files.writeString(logFile(), atWrite.get()));
+        driver.open("changes");
+
+        assertThat(copied().lines()).hasSize(2).last().asString().endsWith("Write key  /a  Unknown");
+    }
+
+    @Test
+    void selectedRowsAreUndoneNewestFirstAfterOneQuestion() {
+        importKeys(List.of("/a"));
+        create("/b");
+        driver.reveal("/a");
+        driver.choose(AppCommand.DELETE);
+        driver.click("#dialog-action");
+        driver.choose(AppCommand.PRODUCTION);
+        driver.open("changes");
+        driver.click("#changes-table");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+
+        driver.click("Undo 3 changes");
+        driver.enter("#production-word", "production");
+        driver.click("#dialog-action");
+
+        assertThat(driver.dialogs()).isEmpty();
+        assertThat(values()).isEmpty();
+        assertThat(copied().lines().filter(line -> line.contains("  Undo  ")).map(line -> line.split("  ")[2]))
+                .containsExactly("/a", "/b", "/a");
+    }
+
+    @Test
+    void arrowUndoesItsRow() {
+        connect();
+        create("/a");
+        driver.open("changes");
+
+        driver.click("#changes-undoRow");
+
+        assertThat(values()).isEmpty();
+    }
+
+    @Test
+    void runningTaskIsStoppedInTheStatusLine() {
+        previewImport(IntStream.range(0, 2000).mapToObj(i -> "/jobs/" + i).toList());
+        cluster.traffic().setRoundTrip(Duration.ofSeconds(1));
+        driver.click("#dialog-action");
+        for (int i = 0; i < 20 && cluster.entries().isEmpty(); i++) {
+            driver.advance(Duration.ofSeconds(1));
+        }
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+
+        driver.click("#tasks-stop");
+        cluster.traffic().setRoundTrip(Duration.ZERO);
+        driver.advance(Duration.ofSeconds(2));
+
+        assertThat(driver.isUsable("#tasks-status")).isFalse();
+        assertThat(cluster.entries()).hasSizeBetween(1, 1999);
+    }
+
+    @Test
+    void importNamesItsFile() throws IOException {
+        Path file = Files.writeString(home.resolve("shop.json"), "{\"/shop/a\": \"1\", \"/shop/b\": \"2\"}");
+        connect();
+        driver.choose(AppCommand.IMPORT);
+        driver.type(file + "\n");
+        driver.expect("the preview", () -> driver.isUsable("#differences-CREATE"));
+        driver.click("#dialog-action");
+        driver.open("changes");
+
+        assertThat(copied()).contains("Import  2 keys: /shop/a, /shop/b  shop.json  Applied");
+    }
+
+    @Test
+    void typedRevokeNamesItsKeysWhichCanBeRestored() {
+        long lease = cluster.grantLease(Duration.ofHours(1));
+        cluster.put("/svc/a", "up", lease);
+        connect();
+        driver.choose(RequestsTool.RUN);
+        driver.enter("#run-line", "lease revoke " + Lease.hexId(lease));
+        driver.click("#dialog-action");
+        driver.settle();
+        driver.click("#dialog-action");
+        driver.expect("the response", () -> driver.isUsable("#run-response"));
+        driver.click("#dialog-cancel");
+        driver.open("changes");
+
+        assertThat(copied()).contains("lease revoke " + Lease.hexId(lease) + ": /svc/a  Applied");
+        assertThat(driver.isUsable("#changes-restore")).isTrue();
     }
 
     @Test
@@ -126,7 +275,7 @@ class MyChangesTest extends KitWindow {
 
         driver.click("#changes-undo");
         driver.expect("the mark", () -> driver.shows("Undone"));
-        assertThat(copied()).contains("Delete  /jobs/1, /jobs/2  2 keys", "Undo  /jobs/1, /jobs/2  2 keys");
+        assertThat(copied()).contains("Delete  2 keys: /jobs/1, /jobs/2", "Undo  2 keys: /jobs/1, /jobs/2");
         driver.click("#changes-redo");
 
         assertThat(values()).isEmpty();
@@ -176,12 +325,11 @@ class MyChangesTest extends KitWindow {
         driver.click("#changes-continue");
 
         driver.expect("all keys", () -> cluster.entries().size() == 2000);
-        assertThat(copied().lines().toList().getLast()).contains("/jobs/0, ", "  2,000 keys  Applied");
-        driver.click("#changes-table");
-        driver.press(KeyCode.END);
-        assertThat(driver.isUsable("#changes-undo"))
-                .as("for the line of the first pass")
-                .isFalse();
+        assertThat(copied().lines())
+                .hasSize(2)
+                .last()
+                .asString()
+                .contains("Import  2,000 keys: /jobs/0, ", "  Applied");
     }
 
     @Test
@@ -203,11 +351,11 @@ class MyChangesTest extends KitWindow {
         driver.click("#dialog-action");
         driver.open("changes");
 
-        assertThat(driver.showsPartly("/done: 2 keys")).isTrue();
+        assertThat(driver.showsPartly("2 keys: /jobs \u2192 /done")).isTrue();
 
         driver.click("#changes-undo");
         driver.expect("the mark", () -> driver.shows("Undone"));
-        assertThat(copied()).contains("Undo  /jobs \u2192 /done: /done/1");
+        assertThat(copied()).contains("Undo  2 keys: /done/1, /done/2, /jobs/1, /jobs/2  /jobs \u2192 /done");
     }
 
     @Test
@@ -234,24 +382,66 @@ class MyChangesTest extends KitWindow {
 
     @Test
     void opensALogOfRelease190() throws Throwable {
-        byte[] recorded = Files.readAllBytes(
-                Path.of(getClass().getResource("/changes-1.9.0.tsv").toURI()));
         importKeys(List.of("/a"));
-        restart(() -> {
-            try (Stream<Path> logs = Files.list(home.resolve("changes"))) {
-                Files.write(logs.findAny().orElseThrow(), recorded);
-            }
-        });
+        restartWithFormat1("/changes-1.9.0.tsv");
         driver.open("changes");
         driver.click("#changeLog-ALL");
 
         assertThat(copied().lines())
                 .hasSize(3)
-                .anyMatch(line -> line.endsWith("Import  /  2 keys  Applied  revision 4"));
-        assertThat(driver.shows("/  2 keys")).isTrue();
+                .anyMatch(line -> line.endsWith("Import  2 keys: /  Applied  revision 4"));
+        assertThat(driver.shows("2 keys: /")).isTrue();
         assertThat(driver.showsPartly("corrupt")).isFalse();
-        assertThat(driver.showsPartly("the log lacks its keys")).isTrue();
+        assertThat(driver.showsPartly("the log lacks its revision")).isTrue();
         assertThat(driver.isUsable("#changes-restore")).isFalse();
+    }
+
+    @Test
+    void restoresADeleteThatRelease1100HasLogged() throws Throwable {
+        // The recorded delete of /motd has revision 10.
+        IntStream.rangeClosed(2, 9).forEach(_ -> put("/motd", "hello"));
+        cluster.delete("/motd");
+        importKeys(List.of("/a"));
+        restartWithFormat1("/changes-1.10.0.tsv");
+        driver.open("changes");
+        driver.click("#changeLog-ALL");
+        assertThat(copied())
+                .contains("Move  /limit → /max  Applied", "Delete  300 keys: /jobs/000, /jobs/001, /jobs/002 and");
+        driver.click("#changes-table");
+        driver.press(KeyCode.HOME);
+        driver.press(KeyCode.DOWN);
+        driver.press(KeyCode.DOWN);
+
+        driver.click("#changes-restore");
+        driver.click("Restore 1 key");
+
+        assertThat(get("/motd")).isEqualTo("hello");
+    }
+
+    /** Replaces the log with a recorded one, as if that had been written through this connection. */
+    private void restartWithFormat1(String resource) throws Throwable {
+        String recorded =
+                Files.readString(Path.of(getClass().getResource(resource).toURI()));
+        String clusterId =
+                driver.workspace().cluster().session().etcdClusterId().orElseThrow();
+        restart(() -> {
+            Path log = logFile();
+            Files.writeString(
+                    Path.of(log.toString().replace(".jsonl", ".tsv")), recorded.replace("d372c7c3f031d79b", clusterId));
+            Files.delete(log);
+        });
+    }
+
+    private Path logFile() {
+        return home.resolve("changes").toFile().listFiles(File::isFile)[0].toPath();
+    }
+
+    private int listedKeyCount() {
+        return driver.robot()
+                .lookup("#changes-items")
+                .queryListView()
+                .getItems()
+                .size();
     }
 
     private void assertNoRestore(String reason) throws Throwable {

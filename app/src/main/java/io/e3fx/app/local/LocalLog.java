@@ -15,14 +15,14 @@ import java.util.stream.Collectors;
 public final class LocalLog {
 
     private final CommandNames names;
-    private WriteGate.Log log = (_, _) -> _ -> {};
+    private final WriteGate gate = new WriteGate();
 
     LocalLog(Texts texts) {
         names = new CommandNames(texts);
     }
 
     public void writeTo(WriteGate.Log clusterLog) {
-        log = clusterLog;
+        gate.setLog(clusterLog);
     }
 
     /**
@@ -47,7 +47,7 @@ public final class LocalLog {
 
     /** If there is nothing to do, there is no line. */
     private Consumer<ChangeResult> line(String subject) {
-        return subject.isEmpty() ? _ -> {} : log.begin(ChangeKind.LOCAL_COMMAND, subject);
+        return subject.isEmpty() ? _ -> {} : gate.log(ChangeKind.LOCAL_COMMAND, subject);
     }
 
     private static ChangeResult result(Optional<String> problem) {

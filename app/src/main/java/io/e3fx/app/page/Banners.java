@@ -62,6 +62,7 @@ public final class Banners extends HBox {
     private final Label fullText = Nodes.paragraph("");
     private final VBox others = Nodes.column("other-notices");
     private final PopoverButton more = new PopoverButton(new VBox(fullText, others), VPos.TOP);
+    private final HBox beside = new HBox();
     private final Texts texts;
     private boolean isOutageShown;
 
@@ -72,7 +73,7 @@ public final class Banners extends HBox {
         more.getStyleClass().addAll(Styles.SMALL, Styles.FLAT);
         slot.setMinWidth(0);
         slot.setPrefWidth(0);
-        getChildren().addAll(slot, more);
+        getChildren().addAll(slot, more, beside);
         entries.subscribe(this::update);
         slot.hoverProperty().subscribe(_ -> update());
     }
@@ -85,6 +86,12 @@ public final class Banners extends HBox {
     /** Adds a banner that is relevant only while {@code applies} holds. */
     public void add(Source source, Banner banner, ObservableValue<Boolean> applies) {
         entries.add(new Entry(source, banner, applies));
+    }
+
+    /** Adds the progress of a task, which no banner may hide. It takes space only while it is visible. */
+    public void addBeside(Node progress) {
+        beside.getChildren().add(progress);
+        progress.visibleProperty().subscribe(this::update);
     }
 
     /** Replaces all banners of a source. */
@@ -118,7 +125,8 @@ public final class Banners extends HBox {
         int shown = Math.min(1, ranked.size());
         fill(slot, ranked.subList(0, shown));
         fill(others, ranked.subList(shown, ranked.size()));
-        Nodes.show(this, shown > 0);
+        Nodes.show(more, shown > 0);
+        Nodes.show(this, shown > 0 || beside.getChildren().stream().anyMatch(Node::isVisible));
         more.setText(texts.get("banners.more", ranked.size() - shown));
         if (ranked.isEmpty()) {
             more.close();

@@ -1,5 +1,6 @@
 package io.e3fx.app.page;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
 import io.e3fx.keyspace.task.WrittenKeys;
@@ -44,6 +45,19 @@ public sealed interface Link {
             implements Link {
         public Compare(ShownCluster source, String sourceDirectory, String targetDirectory) {
             this(source, sourceDirectory, targetDirectory, false);
+        }
+    }
+
+    /** A link to the Keys page at an earlier revision, with a directory selected. */
+    record TimeTravel(TreePath directory, long revision) implements Link {
+
+        /** Goes to the revision before the first known write of a change, and to the directory that is its prefix. */
+        public static TimeTravel before(WrittenKeys keys, char separator) {
+            long written = keys.firstRevision().orElse(keys.lastRevision().orElseThrow());
+            Bytes prefix = keys.prefix();
+            TreePath directory =
+                    prefix.size() > 1 ? TreePath.of(prefix.slice(0, prefix.size() - 1), separator) : TreePath.ROOT;
+            return new TimeTravel(directory, written - 1);
         }
     }
 }

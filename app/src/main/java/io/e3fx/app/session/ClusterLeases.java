@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -190,26 +191,31 @@ public final class ClusterLeases {
      *
      * @return a result for each lease, in the same order
      */
-    public List<Revocation> revoke(List<Lease> shown) {
+    public List<Revocation> revoke(List<Lease> shown, BooleanSupplier isCancelled) {
         LeaseAccess access = actions.withPriority(Priority.TASK);
         Map<Long, Revocation> results = new ConcurrentHashMap<>();
         AtomicBoolean isStopped = new AtomicBoolean();
-        InFlight.each(scheduler, shown, MAX_CONCURRENT_REVOKES, isStopped::get, lease -> {
-            Revocation result;
-            try {
-                result = revokeIfUnchanged(access, lease);
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-                result = Revocation.of(lease, State.UNKNOWN);
-            }
-            results.put(lease.id(), result);
-            boolean hasFailed = result.failure()
-                    .filter(failure -> !failure.is(Reason.PERMISSION_DENIED))
-                    .isPresent();
-            if (hasFailed || result.state() == State.UNKNOWN) {
-                isStopped.set(true);
-            }
-        });
+        InFlight.each(
+                scheduler,
+                shown,
+                MAX_CONCURRENT_REVOKES,
+                () -> isStopped.get() || isCancelled.getAsBoolean(),
+                lease -> {
+                    Revocation result;
+                    try {
+                        result = revokeIfUnchanged(access, lease);
+                    } catch (InterruptedException _) {
+                        Thread.currentThread().interrupt();
+                        result = Revocation.of(lease, State.UNKNOWN);
+                    }
+                    results.put(lease.id(), result);
+                    boolean hasFailed = result.failure()
+                            .filter(failure -> !failure.is(Reason.PERMISSION_DENIED))
+                            .isPresent();
+                    if (hasFailed || result.state() == State.UNKNOWN) {
+                        isStopped.set(true);
+                    }
+                });
         return shown.stream()
                 .map(lease -> results.getOrDefault(lease.id(), Revocation.of(lease, State.KEPT)))
                 .toList();

@@ -18,7 +18,7 @@ public record Revocation(Lease lease, State state, long revision, Optional<EtcdE
         GONE,
         /** It was not revoked, because it has keys that the user has not seen. */
         CHANGED,
-        /** It was not revoked, because of its own failure or that of another lease. */
+        /** It was not revoked, because of its own failure or that of another lease, or because the user has stopped. */
         KEPT,
         UNKNOWN
     }

@@ -5,7 +5,7 @@ import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.WindowHost;
-import io.e3fx.app.session.changes.LoggedChange;
+import io.e3fx.app.session.changes.ChangeRecord;
 import io.e3fx.app.session.check.ApiSearch;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.LocalLogin;
@@ -25,7 +25,6 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.ClusterSummary;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,16 +78,16 @@ final class LocalTabs implements AutoCloseable {
 
     /** Keeps the cluster's present and future tabs up to date. */
     void follow(LocalViewModel cluster, Supplier<Node> startView) {
-        cluster.log().writeTo((kind, subject) -> {
-            Instant at = context.clock().instant();
-            Consumer<LoggedChange> log = context.changeLogs()
+        cluster.log().writeTo((id, kind, subject) -> {
+            ChangeRecord begun = ChangeRecord.begun(id, context.clock().instant(), "", ApiVersion.V3, kind, subject);
+            return context.changeLogs()
                     .begin(
                             connection(cluster).changeLog(),
+                            begun,
+                            result -> begun.completed(result, Optional.empty(), TreePath.SLASH),
                             () -> context.background()
                                     .mailbox()
                                     .post(() -> host.warn(context.texts().get("changeLog.notSaved"))));
-            return result -> log.accept(new LoggedChange(
-                    at, "", ApiVersion.V3, kind, result.subject().orElse(subject), 0, 0, result.outcome()));
         });
         subscriptions.add(cluster.stateProperty().subscribe(state -> stateChanged(cluster, state)));
         subscriptions.add(

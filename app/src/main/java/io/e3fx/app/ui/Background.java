@@ -3,12 +3,14 @@ package io.e3fx.app.ui;
 import io.e3fx.app.session.changes.ChangeIntent;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeResult;
+import io.e3fx.app.session.changes.OpenChange;
 import io.e3fx.client.DefectException;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.Defects;
 import io.e3fx.client.transport.Scheduler;
+import io.e3fx.keyspace.task.ChangeId;
 import java.lang.ref.WeakReference;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
@@ -95,11 +97,21 @@ public final class Background {
             Retries.Call<T> work,
             Consumer<? super T> done,
             Consumer<? super EtcdException> failed) {
+        change(gate.newChange(), intent, work, done, failed);
+    }
+
+    /** Makes a change whose ID is needed beforehand, as for a task. */
+    public <T> void change(
+            ChangeId id,
+            ChangeIntent<T> intent,
+            Retries.Call<T> work,
+            Consumer<? super T> done,
+            Consumer<? super EtcdException> failed) {
         gate.admit(
                 () -> {
-                    Consumer<ChangeResult> log = gate.log(intent.kind(), intent.subject());
+                    OpenChange log = gate.log(id, intent.kind(), intent.subject());
                     var _ = start(
-                            () -> callback(() -> logged(intent, work, log), done, failed),
+                            () -> callback(() -> logged(id, intent, work, log), done, failed),
                             defect -> failed.accept(DefectException.inWrite(defect)));
                 },
                 failed);
@@ -115,11 +127,12 @@ public final class Background {
     }
 
     /** Logs on the work's thread, because the FX thread runs no callback once the app is exiting. */
-    private static <T> T logged(ChangeIntent<T> intent, Retries.Call<T> work, Consumer<ChangeResult> log)
+    private static <T> T logged(ChangeId id, ChangeIntent<T> intent, Retries.Call<T> work, OpenChange log)
             throws EtcdException, InterruptedException {
         ChangeResult result = ChangeResult.of(ChangeResult.Outcome.UNKNOWN);
         try {
-            T value = work.call();
+            log.awaitBegun();
+            T value = id.call(work);
             result = intent.result().apply(value);
             return value;
         } catch (EtcdException failure) {

@@ -1,10 +1,11 @@
 package io.e3fx.app.ui;
 
 import io.e3fx.app.session.changes.ChangeKind;
-import io.e3fx.app.session.changes.ChangeResult;
+import io.e3fx.app.session.changes.OpenChange;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.task.ChangeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -52,21 +53,30 @@ public final class WriteGate {
 
     private final ObjectProperty<Optional<Production>> production = new SimpleObjectProperty<>(Optional.empty());
     private Impact confirmed = Impact.NONE;
-    private Log log = (_, _) -> _ -> {};
+    private Log log = (_, _, _) -> OpenChange.unstored(_ -> {});
 
-    /** Takes a line for each write. */
+    /** Keeps a record of each change. */
     public interface Log {
-        /** Notes that a write starts. Its result may be passed on any thread. Neither blocks nor fails. */
-        Consumer<ChangeResult> begin(ChangeKind kind, String subject);
+        /** Begins the record of a change, or begins it again for a task that is continued. Neither blocks nor fails. */
+        OpenChange begin(ChangeId id, ChangeKind kind, String subject);
     }
 
     public void setLog(Log connectionLog) {
         log = connectionLog;
     }
 
-    /** Logs a confirmed write that does not go through {@link Background#change}, once its result is passed. */
-    public Consumer<ChangeResult> log(ChangeKind kind, String subject) {
-        return log.begin(kind, subject);
+    /** Creates the ID that a change has in its task, its journal entry and its record. */
+    public ChangeId newChange() {
+        return ChangeId.random();
+    }
+
+    /** Logs a confirmed write that does not go through {@link Background#change}. */
+    public OpenChange log(ChangeKind kind, String subject) {
+        return log(newChange(), kind, subject);
+    }
+
+    public OpenChange log(ChangeId id, ChangeKind kind, String subject) {
+        return log.begin(id, kind, subject);
     }
 
     public void setProduction(Optional<Production> now) {

@@ -377,7 +377,8 @@ final class WriteFeatures {
                             .findFirst()
                             .orElseThrow();
                     return () -> {
-                        Revocation result = leases.revoke(List.of(shown)).getFirst();
+                        Revocation result =
+                                leases.revoke(List.of(shown), () -> false).getFirst();
                         if (result.failure().isPresent()) {
                             throw result.failure().get();
                         }

@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -150,7 +151,25 @@ class ClusterLeasesTest {
         }
     }
 
+    @Test
+    void stoppedRevokeKeepsTheRemainingLeases() throws Exception {
+        try (TestKit kit = new TestKit()) {
+            TestCluster etcd = kit.cluster();
+
+            List<Revocation> results =
+                    revoke(kit, etcd, 100, () -> etcd.entries().size() < 100);
+
+            assertThat(etcd.entries()).hasSizeBetween(100 - ClusterLeases.MAX_CONCURRENT_REVOKES, 99);
+            assertThat(results).filteredOn(one -> one.state() == State.KEPT).hasSameSizeAs(etcd.entries());
+        }
+    }
+
     private static List<Revocation> revokeAll(TestKit kit, TestCluster etcd, int count) throws Exception {
+        return revoke(kit, etcd, count, () -> false);
+    }
+
+    private static List<Revocation> revoke(TestKit kit, TestCluster etcd, int count, BooleanSupplier isCancelled)
+            throws Exception {
         for (int i = 0; i < count; i++) {
             etcd.put("/jobs/" + i, "", etcd.grantLease(Duration.ofHours(1)));
         }
@@ -158,7 +177,7 @@ class ClusterLeasesTest {
             ClusterLeases leases = new ClusterLeases(client.leases(), client.leases(), kit.clock());
             return kit.clock()
                     .call(() -> leases.revoke(
-                            leases.read(leases.ids(0), Priority.TASK).leases()));
+                            leases.read(leases.ids(0), Priority.TASK).leases(), isCancelled));
         }
     }
 

@@ -95,7 +95,9 @@ final class LeasesView extends BorderPane {
         VBox details = details(reveal);
         setCenter(Nodes.masterDetail(table, details, 0.75));
         details.setMinHeight(MIN_DETAILS_HEIGHT);
-        setBottom(note);
+        Button stop = ui.button("stopRevoking", model::stopRevoking);
+        Nodes.shownWhen(stop, model.revokingProperty().greaterThan(1));
+        setBottom(Nodes.row("task-line", note, stop));
         setMinHeight(0);
 
         Ticker countdown = new Ticker(page.context().clock(), TICK, () -> {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -43,6 +44,10 @@ final class LeasesViewModel implements AutoCloseable {
     private final Latest read;
     private final IntegerProperty reading = new SimpleIntegerProperty();
     private final IntegerProperty revoking = new SimpleIntegerProperty();
+
+    /** The running revokes stop once this differs from what it was at their start. */
+    private final AtomicInteger stopCount = new AtomicInteger();
+
     private boolean isClosed;
 
     /**
@@ -147,6 +152,7 @@ final class LeasesViewModel implements AutoCloseable {
 
     /** Revokes leases and deletes their keys, except for those that have keys which the user was not shown. */
     void revoke(List<Lease> shown, Texts texts, Consumer<RevokeReport> done, Consumer<EtcdException> failed) {
+        int stopsBefore = stopCount.get();
         Set<Long> renewed = keptAlive.get();
         shown.forEach(lease -> release(lease.id()));
         revoking.set(revoking.get() + shown.size());
@@ -157,7 +163,7 @@ final class LeasesViewModel implements AutoCloseable {
         };
         background.change(
                 new ChangeIntent<>(ChangeKind.REVOKE_LEASE, RevokeReport.ids(shown, texts), RevokeReport::result),
-                () -> new RevokeReport(leases.revoke(shown), texts),
+                () -> new RevokeReport(leases.revoke(shown, () -> stopCount.get() != stopsBefore), texts),
                 report -> {
                     ended.accept(report.revocations().stream()
                             .filter(Revocation::mayRemain)
@@ -168,6 +174,11 @@ final class LeasesViewModel implements AutoCloseable {
                     ended.accept(shown.stream());
                     failed.accept(failure);
                 });
+    }
+
+    /** Sends no further revokes. Those in flight still complete. */
+    void stopRevoking() {
+        stopCount.incrementAndGet();
     }
 
     @Override

@@ -5,9 +5,10 @@ import io.e3fx.app.session.Revocation.State;
 import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.changes.ChangeResult.Outcome;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.EventType;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.keyspace.task.KeyWrite;
 import io.e3fx.keyspace.task.WrittenKeys;
 import java.util.List;
 import java.util.Optional;
@@ -59,24 +60,20 @@ record RevokeReport(List<Revocation> revocations, Texts texts) {
     }
 
     private WrittenKeys deletedKeys() {
-        List<Revocation> deletes = revocations.stream()
-                .filter(one -> one.state() == State.REVOKED && one.lease().keyCount() > 0)
-                .toList();
-        // After a lost response, the other revisions would not show when the first key was deleted.
-        boolean hasRevisions = deletes.stream().allMatch(one -> one.revision() > 0);
-        WrittenKeys keys = WrittenKeys.NONE;
-        for (Revocation one : deletes) {
-            keys = keys.plus(
-                    hasRevisions ? one.revision() : 0,
-                    one.lease().keys(),
-                    one.lease().keyCount());
+        WrittenKeys.Collector deleted = new WrittenKeys.Collector();
+        int unlistedCount = 0;
+        for (Revocation one : revocations) {
+            if (one.state() == State.REVOKED) {
+                deleted.add(one.lease().keys().stream()
+                        .map(key -> KeyWrite.of(key, EventType.DELETE, one.revision()))
+                        .toList());
+                unlistedCount += one.lease().keyCount() - one.lease().keys().size();
+            }
         }
-        // The keys beyond those that a lease lists can be in any directory.
-        boolean listsAll = deletes.stream()
-                .allMatch(one -> one.lease().keyCount() == one.lease().keys().size());
-        return listsAll
-                ? keys
-                : new WrittenKeys(keys.named(), keys.count(), Bytes.EMPTY, keys.firstRevision(), keys.lastRevision());
+        if (unlistedCount > 0) {
+            deleted.addAnywhere(unlistedCount);
+        }
+        return deleted.collected();
     }
 
     private Outcome outcome() {

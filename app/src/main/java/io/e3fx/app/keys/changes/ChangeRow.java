@@ -1,23 +1,30 @@
 package io.e3fx.app.keys.changes;
 
 import io.e3fx.app.session.changes.ChangeKind;
-import io.e3fx.app.session.changes.LoggedChange;
-import java.util.List;
+import io.e3fx.app.session.changes.ChangeRecord;
+import io.e3fx.keyspace.run.Pass;
+import io.e3fx.keyspace.task.ChangeId;
+import java.util.Optional;
 
 /**
- * A row of My changes. It refers to what changes while a task runs, so that its controls stay in place. Immutable.
+ * A row of My changes, with all that its cells show apart from progress, so that its controls stay in place while its
+ * task runs. Immutable.
  *
- * @param task the number of its task in this tab; 0 if there is none
- * @param entry the number of its entry in this tab's journal; 0 if there is none
+ * @param state empty for a plain success, and while the task runs
+ * @param unfinished the pass that can be continued
  */
-record ChangeRow(LoggedChange line, long task, long entry) {
+record ChangeRow(ChangeRecord change, boolean isRunning, boolean canUndo, String state, Optional<Pass> unfinished) {
 
-    /** Stays the same when a task ends. */
-    Object id() {
-        return task == 0 && entry == 0 ? line : List.of(task, entry);
+    ChangeId id() {
+        return change.id();
     }
 
     boolean isUndoOrRedo() {
-        return line.kind() == ChangeKind.UNDO || line.kind() == ChangeKind.REDO;
+        return change.kind() == ChangeKind.UNDO || change.kind() == ChangeKind.REDO;
+    }
+
+    /** Whether the row has Stop or Continue. */
+    boolean isPending() {
+        return isRunning || unfinished.isPresent();
     }
 }

@@ -76,6 +76,11 @@ public final class ChangeTexts {
         return entry.hasAny(JournalEntry.State.REJECTED) ? texts.get("changes.state.rejected") : "";
     }
 
+    /** Says how many of a task's steps are done. */
+    String part(TaskReport report) {
+        return texts.get("changes.state.part", report.doneCount(), report.totalCount());
+    }
+
     String progress(Task.State.Running task) {
         if (task.isCancelling()) {
             return texts.get("tasks.ending");

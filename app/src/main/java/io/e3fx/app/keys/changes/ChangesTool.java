@@ -91,9 +91,14 @@ public final class ChangesTool implements Tool {
                 .enableWhen(REDO, journal.map(now -> now.nextRedo().isPresent()));
         commands.on(UNDO, () -> undoOrRedoOnKeysPage(Direction.UNDO, panes))
                 .on(REDO, () -> undoOrRedoOnKeysPage(Direction.REDO, panes));
-        ChangesViewModel model = new ChangesViewModel(page, tasks, journal);
+        new TaskStatus(page, tasks, texts).addTo(panes.banners());
+        LineTexts lines = new LineTexts(
+                page.context().texts(),
+                page.session().access().separator(),
+                page.cluster().localCluster().isPresent());
+        ChangesViewModel model = new ChangesViewModel(page, tasks, journal, texts, lines);
         model.start();
-        ChangesView list = new ChangesView(page, model, tasks, undo, texts, panes::follow);
+        ChangesView list = new ChangesView(page, model, tasks, undo, texts, lines, panes::follow);
         bindShortcuts(list, commands);
         panes.add("changes", page.text("changes.title"), Icon.HISTORY, list)
                 .bind(tasks.runningCountProperty().map(count -> page.text("changes.pending", count)));

@@ -4,7 +4,6 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
@@ -14,7 +13,6 @@ import io.e3fx.app.ui.WrappingRow;
 import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.client.Retries;
 import io.e3fx.icons.Icon;
-import io.e3fx.keyspace.run.Pass;
 import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournalEntry;
@@ -23,7 +21,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -34,7 +34,6 @@ import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.OverrunStyle;
-import javafx.scene.control.ProgressBar;
 import javafx.scene.control.SelectionMode;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
@@ -45,15 +44,20 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
+import javafx.scene.text.Font;
+import javafx.scene.text.Text;
 
 /** Lists what the user has changed through the page's connection, newest first, beside the details of one change. */
 final class ChangesView extends BorderPane {
 
     private static final double TIME_WIDTH = 90;
     private static final double DATE_AND_TIME_WIDTH = 170;
-    private static final double MAX_ACTION_WIDTH = 180;
-    private static final double PERCENT_WIDTH = 40;
-    private static final double STATE_WIDTH = 150;
+
+    /** A cell's padding, and the Undo button in it. */
+    private static final double PADDING = 26;
+
+    private static final double UNDO_WIDTH = 28;
+    private static final double CELL_FONT_SIZE = 14;
 
     /** Fits "20,000 of 50,000" beside Continue. */
     private static final double STATE_AND_BUTTON_WIDTH = 225;
@@ -61,17 +65,6 @@ final class ChangesView extends BorderPane {
     private enum Period {
         TODAY,
         ALL
-    }
-
-    /** A row with all that its cells show, so that the table redraws only what has changed. */
-    private record Shown(ChangeRow row, boolean canUndo, String state, Optional<Pass> unfinished, boolean isRunning) {
-        boolean hasState() {
-            return isRunning || !state.isEmpty();
-        }
-
-        boolean hasButton() {
-            return isRunning || unfinished.isPresent();
-        }
     }
 
     private final Page page;
@@ -84,11 +77,14 @@ final class ChangesView extends BorderPane {
     private final Controls log;
     private final ObjectProperty<Period> period = new SimpleObjectProperty<>(Period.TODAY);
     private final ObservableValue<Boolean> isShown = Nodes.onScreen(this);
-    private final Table<Shown> table;
+    private final Table<ChangeRow> table;
     private final EntryPane details;
     private final ChangeSummaries<ChangeRow> summaries;
     private final Button undo;
     private final Button redo;
+    private final Button restore;
+    private final Button travel;
+    private final Consumer<Link> follow;
     private final Button copy;
     private final Label problem;
 
@@ -98,31 +94,31 @@ final class ChangesView extends BorderPane {
             TasksViewModel tasks,
             UndoCommands commands,
             ChangeTexts texts,
+            LineTexts lines,
             Consumer<Link> follow) {
         this.page = page;
         this.model = model;
         this.tasks = tasks;
         this.commands = commands;
         this.texts = texts;
-        lines = new LineTexts(
-                page.context().texts(),
-                page.session().access().separator(),
-                page.cluster().localCluster().isPresent());
+        this.lines = lines;
+        this.follow = follow;
         ui = page.controls("changes");
         log = page.controls("changeLog");
         getStyleClass().add("changes");
-        undo = ui.button("undo", Icon.REVERT, () -> undoOrRedo(Direction.UNDO));
-        redo = ui.button("redo", Icon.RESTART, () -> undoOrRedo(Direction.REDO));
-        List.of(undo, redo).forEach(Nodes::ignoreDoubleClicks);
+        undo = ui.button("undo", Icon.REVERT, () -> undoOrRedo(selection(), Direction.UNDO));
+        redo = ui.button("redo", Icon.RESTART, () -> undoOrRedo(selection(), Direction.REDO));
+        restore = ui.button("restore", Icon.HISTORY, this::restore);
+        travel = ui.button("travel", Icon.HISTORY, this::travel);
+        List.of(undo, redo, restore).forEach(Nodes::ignoreDoubleClicks);
         undo.setTooltip(new Tooltip(ui.text("remark")));
         table = ui.table("table", "accessible");
         copy = log.button("copy", Icon.COPY, () -> copy(table.getItems()));
         problem = log.label("problem", "footer-text");
-        details = new EntryPane(page, model, texts, lines, follow);
+        details = new EntryPane(page, model, texts, lines);
         var edits = new ChangeSummaries.Source<ChangeRow>(
                 () -> table.visibleRows().stream()
-                        .map(Shown::row)
-                        .filter(row -> model.edit(row).isPresent())
+                        .filter(row -> model.edit(row.id()).isPresent())
                         .toList(),
                 ChangeRow::id,
                 this::values,
@@ -136,7 +132,7 @@ final class ChangesView extends BorderPane {
             button.getStyleClass().add(Styles.SMALL);
             return log.id(shown.name(), button);
         });
-        HBox bar = new WrappingRow("tool-head", undo, redo, periods, copy);
+        HBox bar = new WrappingRow("tool-head", undo, restore, travel, redo, periods, copy);
         bar.getChildren().forEach(control -> Nodes.unshrinkable((Region) control));
         bar.getChildren().add(Nodes.truncating(problem));
         BorderPane list = new BorderPane(table, bar, null, null, null);
@@ -155,44 +151,58 @@ final class ChangesView extends BorderPane {
     }
 
     private void addColumns() {
-        table.column("time", TIME_WIDTH, shown -> lines.time(shown.row().line(), !model.isToday(shown.row())))
-                .column("action", 160, shown -> lines.action(shown.row().line()), (cell, shown) -> {
-                    cell.setContentDisplay(ContentDisplay.RIGHT);
-                    cell.setGraphic(shown.canUndo() ? Icon.REVERT.view() : null);
-                })
-                .column("subject", 380, shown -> target(shown.row()), (cell, shown) -> {
-                    boolean mayOmitMiddle = LineTexts.mayOmitMiddle(shown.row().line());
+        table.column("time", TIME_WIDTH, row -> lines.time(row.change(), !model.isToday(row)))
+                .column("action", 160, row -> lines.action(row.change()), this::decorateAction)
+                .column("subject", 380, this::target, (cell, row) -> {
+                    boolean mayOmitMiddle = LineTexts.mayOmitMiddle(row.change());
                     cell.setTextOverrun(mayOmitMiddle ? OverrunStyle.CENTER_ELLIPSIS : OverrunStyle.ELLIPSIS);
                 })
                 .atLeast(140)
-                .column("state", STATE_WIDTH, Shown::state, this::decorateState)
-                .identifiedBy(shown -> shown.row().id())
-                .onDoubleClick(_ -> details.open());
-        table.getColumns().get(1).setMaxWidth(MAX_ACTION_WIDTH);
+                .column("state", STATE_AND_BUTTON_WIDTH, ChangeRow::state, this::decorateState)
+                .identifiedBy(ChangeRow::id)
+                .onDoubleClick(_ -> open());
         table.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
         table.addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
     }
 
     private String target(ChangeRow row) {
-        Optional<String> summary = model.edit(row).flatMap(_ -> summaries.of(row));
-        return lines.target(row.line()) + summary.map("   "::concat).orElse("");
+        Optional<String> summary = model.edit(row.id()).flatMap(_ -> summaries.of(row));
+        return lines.target(row.change()) + summary.map("   "::concat).orElse("");
+    }
+
+    private void decorateAction(Labeled cell, ChangeRow row) {
+        if (!row.canUndo()) {
+            return;
+        }
+        Button arrow = ui.iconButton("undoRow", Icon.REVERT, () -> {
+            table.requestFocus();
+            table.getSelectionModel().clearSelection();
+            table.select(row.id());
+            undoOrRedo(List.of(row), Direction.UNDO);
+        });
+        arrow.getStyleClass().remove(Styles.FLAT);
+        arrow.getStyleClass().add("row-undo");
+        arrow.setFocusTraversable(false);
+        Nodes.ignoreDoubleClicks(arrow);
+        cell.setContentDisplay(ContentDisplay.RIGHT);
+        cell.setGraphic(arrow);
     }
 
     private Retries.Call<Optional<ChangeSummaries.Values>> values(ChangeRow row) {
-        Optional<JournalEntry> entry = model.edit(row);
+        Optional<JournalEntry> entry = model.edit(row.id());
         return () -> entry.flatMap(found -> EntryPane.read(found, 0))
                 .filter(change -> change.kind() == Change.Kind.VALUE_CHANGED)
                 .flatMap(EntryPane::values);
     }
 
-    private void decorateState(Labeled cell, Shown shown) {
+    private void decorateState(Labeled cell, ChangeRow row) {
         cell.setContentDisplay(ContentDisplay.RIGHT);
-        if (shown.isRunning()) {
-            cell.setGraphic(progress(shown.row()));
+        if (row.isRunning()) {
+            cell.setGraphic(progress(row));
         }
-        shown.unfinished().ifPresent(pass -> {
+        row.unfinished().ifPresent(pass -> {
             Button resume =
-                    rowButton("continue", () -> model.resumable(shown.row()).ifPresent(commands::resume));
+                    rowButton("continue", () -> model.resumable(row.id()).ifPresent(commands::resume));
             resume.setText(ui.texts().variant(pass.name()).get("changes.continue"));
             cell.setGraphic(resume);
         });
@@ -210,22 +220,9 @@ final class ChangesView extends BorderPane {
     }
 
     private Node progress(ChangeRow row) {
-        ObservableValue<Task.State.Running> state = Bindings.createObjectBinding(
-                () -> model.progress(row).orElse(new Task.State.Running(0, 0, true)), tasks.tasks());
-        ProgressBar bar = new ProgressBar();
-        bar.setMouseTransparent(true);
-        bar.progressProperty()
-                .bind(state.map(now -> now.totalCount() == 0
-                        ? ProgressBar.INDETERMINATE_PROGRESS
-                        : (double) now.doneCount() / now.totalCount()));
-        Label percent = Nodes.label("");
-        percent.textProperty()
-                .bind(bar.progressProperty()
-                        .map(part -> part.doubleValue() < 0 ? "" : (int) (100 * part.doubleValue()) + "%"));
-        percent.setMinWidth(PERCENT_WIDTH);
-        Button stop = rowButton("stop", () -> tasks.cancel(row.task()));
-        stop.disableProperty().bind(state.map(Task.State.Running::isCancelling));
-        return Nodes.row("task-line", bar, percent, Nodes.unshrinkable(stop));
+        ObservableValue<Task.State.Running> state =
+                Bindings.createObjectBinding(() -> model.progress(row.id()).orElse(TaskProgress.ENDED), tasks.tasks());
+        return TaskProgress.of(state, rowButton("stop", () -> tasks.cancel(row.id())));
     }
 
     /** Shows the rows, and selects the newest change unless the user has selected another. */
@@ -236,8 +233,7 @@ final class ChangesView extends BorderPane {
         boolean isFollowing = table.selected().equals(newestChange());
         List<ChangeRow> all = model.rows();
         table.setRows(all.stream()
-                .filter(row -> period.get() == Period.ALL || model.isToday(row) || model.isPending(row))
-                .map(this::shown)
+                .filter(row -> period.get() == Period.ALL || model.isToday(row) || row.isPending())
                 .toList());
         boolean hasSeveralSelected =
                 table.getSelectionModel().getSelectedIndices().size() > 1;
@@ -250,12 +246,7 @@ final class ChangesView extends BorderPane {
                         table.scrollTo(0);
                     });
         }
-        boolean hasDates = !table.getItems().isEmpty()
-                && !model.isToday(table.getItems().getLast().row());
-        boolean hasButtons = table.getItems().stream().anyMatch(Shown::hasButton);
-        fixWidth(table.getColumns().getFirst(), hasDates ? DATE_AND_TIME_WIDTH : TIME_WIDTH);
-        fixWidth(table.getColumns().getLast(), hasButtons ? STATE_AND_BUTTON_WIDTH : STATE_WIDTH);
-        table.getColumns().getLast().setVisible(table.getItems().stream().anyMatch(Shown::hasState));
+        fitColumns();
         table.empty().display(Icon.HISTORY, log.text("empty." + period.get()), log.text("empty.sentence", all.size()));
         copy.setDisable(table.getItems().isEmpty());
         problem.setText(
@@ -263,7 +254,31 @@ final class ChangesView extends BorderPane {
         showSelected();
     }
 
-    private void fixWidth(TableColumn<Shown, ?> column, double width) {
+    /** Gives the keys all the width that the other columns do not need for the listed rows. */
+    private void fitColumns() {
+        List<ChangeRow> rows = table.getItems();
+        boolean hasDates = !rows.isEmpty() && !model.isToday(rows.getLast());
+        boolean hasButtons = rows.stream().anyMatch(ChangeRow::isPending);
+        double undoWidth = rows.stream().anyMatch(ChangeRow::canUndo) ? UNDO_WIDTH : 0;
+        TableColumn<ChangeRow, ?> action = table.getColumns().get(1);
+        TableColumn<ChangeRow, ?> state = table.getColumns().getLast();
+        state.setVisible(
+                hasButtons || rows.stream().anyMatch(row -> !row.state().isEmpty()));
+        fixWidth(table.getColumns().getFirst(), hasDates ? DATE_AND_TIME_WIDTH : TIME_WIDTH);
+        fixWidth(action, textWidth(action, row -> lines.action(row.change())) + undoWidth);
+        fixWidth(state, hasButtons ? STATE_AND_BUTTON_WIDTH : textWidth(state, ChangeRow::state));
+    }
+
+    private double textWidth(TableColumn<ChangeRow, ?> column, Function<ChangeRow, String> text) {
+        Text longest = new Text(Stream.concat(
+                        Stream.of(column.getText()), table.getItems().stream().map(text))
+                .distinct()
+                .collect(Collectors.joining("\n")));
+        longest.setFont(Font.font(CELL_FONT_SIZE));
+        return Math.ceil(longest.getLayoutBounds().getWidth()) + PADDING;
+    }
+
+    private void fixWidth(TableColumn<ChangeRow, ?> column, double width) {
         if (column.getMaxWidth() != width) {
             column.setMinWidth(width);
             column.setMaxWidth(width);
@@ -273,56 +288,75 @@ final class ChangesView extends BorderPane {
     }
 
     /** After an undo the selection stays on its change, so that Redo has the same target. */
-    private Optional<Shown> newestChange() {
-        return table.getItems().stream()
-                .filter(shown -> !shown.row().isUndoOrRedo())
-                .findFirst();
-    }
-
-    private Shown shown(ChangeRow row) {
-        if (model.progress(row).isPresent()) {
-            return new Shown(row, false, "", Optional.empty(), true);
-        }
-        Optional<Pass> unfinished =
-                model.resumable(row).map(run -> run.summary().pass());
-        return new Shown(row, model.canUndo(row), state(row), unfinished, false);
-    }
-
-    /** A plain success has no state. */
-    private String state(ChangeRow row) {
-        String undone = model.entry(row).map(texts::undoState).orElse("");
-        if (model.resumable(row).isEmpty() && !undone.isEmpty()) {
-            return undone;
-        }
-        ChangeResult.Outcome outcome = model.outcome(row);
-        return model.partialReport(row)
-                .map(report -> ui.text("state.part", report.doneCount(), report.totalCount()))
-                .orElseGet(() -> outcome == ChangeResult.Outcome.APPLIED ? "" : lines.outcome(outcome));
+    private Optional<ChangeRow> newestChange() {
+        return table.getItems().stream().filter(row -> !row.isUndoOrRedo()).findFirst();
     }
 
     private void showSelected() {
-        details.show(table.selected().map(Shown::row));
-        undo.setDisable(target(Direction.UNDO).isEmpty());
-        redo.setDisable(target(Direction.REDO).isEmpty());
+        details.show(table.selected());
+        Optional<WayBack> wayBack = onlySelected().flatMap(model::wayBack);
+        Nodes.show(restore, wayBack.equals(Optional.of(WayBack.RESTORE)));
+        Nodes.show(travel, wayBack.equals(Optional.of(WayBack.TIME_TRAVEL)));
+        boolean needsHistory = restore.isVisible() || travel.isVisible();
+        showButton(undo, Direction.UNDO, !needsHistory);
+        showButton(redo, Direction.REDO, !needsHistory);
     }
 
-    /** Returns the entry of the only selected row, if it can be undone or redone now. */
-    private Optional<JournalEntry> target(Direction direction) {
-        return table.selected()
-                .filter(_ -> table.getSelectionModel().getSelectedIndices().size() <= 1)
-                .flatMap(shown -> model.entry(shown.row()))
+    /** With several rows, the button counts those that it acts on. */
+    private void showButton(Button button, Direction direction, boolean isOffered) {
+        int count = targets(selection(), direction).size();
+        boolean isCounted = selection().size() > 1 && count > 0;
+        button.setText(
+                isCounted
+                        ? ui.text("several." + direction, count)
+                        : ui.text(direction == Direction.UNDO ? "undo" : "redo"));
+        button.setDisable(count == 0);
+        Nodes.show(button, isOffered);
+    }
+
+    private List<ChangeRow> selection() {
+        return table.selectionProperty().get();
+    }
+
+    private Optional<ChangeRow> onlySelected() {
+        return table.selected().filter(_ -> selection().size() <= 1);
+    }
+
+    private List<JournalEntry> targets(List<ChangeRow> rows, Direction direction) {
+        return model.targets(rows, direction).stream()
                 .filter(entry -> commands.allows(entry.number(), direction))
-                .filter(entry -> direction == Direction.REDO
-                        ? entry.hasAny(JournalEntry.State.UNDONE)
-                        : entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REJECTED));
+                .toList();
     }
 
-    private void undoOrRedo(Direction direction) {
-        target(direction).ifPresent(entry -> commands.undoOrRedo(entry.number(), direction));
+    private void undoOrRedo(List<ChangeRow> rows, Direction direction) {
+        List<JournalEntry> entries = targets(rows, direction);
+        if (!entries.isEmpty()) {
+            commands.undoOrRedo(entries, direction);
+        }
+    }
+
+    private void restore() {
+        onlySelected().ifPresent(row -> model.restore(row.change(), follow));
+    }
+
+    private void travel() {
+        char separator = page.session().access().separator();
+        onlySelected()
+                .ifPresent(
+                        row -> follow.accept(Link.TimeTravel.before(row.change().keys(), separator)));
+    }
+
+    /** Opens the restore of an older change, or else shows the selected key. */
+    private void open() {
+        if (restore.isVisible()) {
+            restore();
+        } else {
+            details.revealKey();
+        }
     }
 
     private void pressed(KeyEvent press) {
-        Optional<Shown> selected = table.selected();
+        Optional<ChangeRow> selected = table.selected();
         if (selected.isEmpty() || !table.equals(press.getTarget())) {
             return;
         }
@@ -330,9 +364,9 @@ final class ChangesView extends BorderPane {
         if (TextAction.of(press).equals(Optional.of(TextAction.COPY))) {
             copy(table.getSelectionModel().getSelectedItems());
         } else if (press.getCode() == KeyCode.ENTER) {
-            details.open();
+            open();
         } else if (cancels && selected.get().isRunning()) {
-            tasks.cancel(selected.get().row().task());
+            tasks.cancel(selected.get().id());
         } else {
             return;
         }
@@ -340,18 +374,18 @@ final class ChangesView extends BorderPane {
     }
 
     /** Copies the lines oldest first, below the name of the cluster. */
-    private void copy(List<Shown> rows) {
+    private void copy(List<ChangeRow> rows) {
         String text = rows.reversed().stream()
-                .sorted(Comparator.comparing(shown -> shown.row().line().at()))
-                .map(shown -> lines.copied(shown.row().line(), outcome(shown)) + "\n")
+                .sorted(Comparator.comparing(row -> row.change().at()))
+                .map(row -> lines.copied(row.change(), outcome(row)) + "\n")
                 .collect(Collectors.joining());
         String heading = log.text("heading", page.host().tabName(page.cluster()));
         page.host().copy(heading + "\n" + text, log.text("copied", rows.size()));
     }
 
-    private String outcome(Shown shown) {
-        return shown.isRunning()
+    private String outcome(ChangeRow row) {
+        return row.isRunning()
                 ? ui.text("state.RUNNING")
-                : lines.outcome(shown.row().line().outcome());
+                : lines.outcome(row.change().outcome());
     }
 }

@@ -1,19 +1,23 @@
 package io.e3fx.app.keys.changes;
 
 import io.e3fx.app.page.ConnectionStatus;
+import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeLogId;
 import io.e3fx.app.session.changes.ChangeLogs;
+import io.e3fx.app.session.changes.ChangeRecord;
 import io.e3fx.app.session.changes.ChangeResult;
-import io.e3fx.app.session.changes.LoggedChange;
-import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.changes.OpenChange;
 import io.e3fx.app.session.connection.Ownership;
 import io.e3fx.app.ui.FxMailbox;
-import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.client.Key;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.task.WrittenKeys;
 import io.e3fx.keyspace.undo.Journal;
+import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.LoggedEntry;
 import java.time.Instant;
@@ -21,11 +25,12 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
@@ -34,47 +39,55 @@ import javafx.collections.ObservableList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds a page's writes to the log of its connection, and joins that log with the page's tasks and journal. Confined to
- * the FX thread.
+ * Adds a page's changes to the log of its connection, and lists that log. A change has the same ID in the log, the tasks
+ * and the journal. Confined to the FX thread.
  */
 final class ChangesViewModel {
 
-    /** As many as the journal has entries. Older rows are still in the log. */
-    private static final int MAX_OWN_ROWS = 1000;
+    /** As many as the journal has entries. Older records are still in the log. */
+    private static final int MAX_OWN_RECORDS = 1000;
 
     private final Page page;
     private final TasksViewModel tasks;
     private final ObservableValue<Journal> journal;
+    private final ChangeTexts texts;
+    private final LineTexts lines;
     private final ChangeLogs logs;
     private final FxMailbox mailbox;
-    private final ObservableList<ChangeRow> own = FXCollections.observableArrayList();
+
+    /** The records of this page, which have their rows before the log has been read again. */
+    private final ObservableList<ChangeRecord> own = FXCollections.observableArrayList();
+
     private final ObjectProperty<ChangeLogs.Content> stored =
-            new SimpleObjectProperty<>(new ChangeLogs.Content(List.of(), Optional.empty()));
-    private long lastTask;
+            new SimpleObjectProperty<>(new ChangeLogs.Content(List.of(), Set.of(), Optional.empty()));
+    private final Map<ChangeId, JournalEntry> entries = new HashMap<>();
+    private @Nullable Journal indexed;
     private boolean isShown;
 
-    ChangesViewModel(Page page, TasksViewModel tasks, ObservableValue<Journal> journal) {
+    ChangesViewModel(
+            Page page, TasksViewModel tasks, ObservableValue<Journal> journal, ChangeTexts texts, LineTexts lines) {
         this.page = page;
         this.tasks = tasks;
         this.journal = journal;
+        this.texts = texts;
+        this.lines = lines;
         logs = page.context().changeLogs();
         mailbox = page.context().background().mailbox();
     }
 
-    /** Follows the page's gate, its tasks and the log, until the page closes. */
+    /** Follows the page's gate and the log, until the page closes. */
     void start() {
         page.gate().setLog(this::begin);
-        page.scope().onChange(this::addNewTask, tasks.runningCountProperty());
         page.scope().add(logs.onChange(changed -> mailbox.post(() -> follow(changed)))::run);
         // The first response tells which cluster's log an unsaved connection has.
         page.scope()
                 .add(page.cluster()
                         .statusProperty()
                         .map(ConnectionStatus::isConnected)
-                        .subscribe((_, _) -> mailbox.post(() -> follow(id()))));
+                        .subscribe((_, _) -> mailbox.post(() -> follow(logId()))));
     }
 
-    /** Runs the action now, and whenever a row, its task or its entry has changed. */
+    /** Runs the action now, and whenever a record, its task or its entry has changed. */
     void onChange(Runnable action) {
         page.scope().onChange(action, own, stored, journal, tasks.tasks());
     }
@@ -83,7 +96,7 @@ final class ChangesViewModel {
     void setShown(boolean isShownNow) {
         isShown = isShownNow;
         if (isShown) {
-            follow(id());
+            follow(logId());
         }
     }
 
@@ -91,188 +104,193 @@ final class ChangesViewModel {
         return stored.get().problem();
     }
 
-    /** Returns all rows, newest first. */
+    /** Returns all rows, newest first. A running change has one only if it is a task of this page. */
     List<ChangeRow> rows() {
-        Set<LoggedChange> ownLines = own.stream().map(ChangeRow::line).collect(Collectors.toSet());
-        List<ChangeRow> rows = stored.get().changes().stream()
-                .filter(line -> !ownLines.contains(line))
-                .map(line -> new ChangeRow(line, 0, 0))
-                .collect(Collectors.toCollection(ArrayList::new));
+        ChangeLogs.Content log = stored.get();
+        List<ChangeRecord> records = new ArrayList<>(log.changes());
+        records.removeIf(change ->
+                log.running().contains(change.id()) && entry(change.id()).isEmpty());
+        records.addAll(own);
+        // The log lacks a task of release 1.10.0 that was killed, and one whose record could not be saved.
         for (LoggedEntry entry : journal.getValue().logged()) {
-            if (own.stream().noneMatch(row -> row.entry() == entry.number())) {
-                addRecovered(entry, rows);
+            if (records.stream().noneMatch(change -> change.id().equals(entry.change()))) {
+                records.add(unrecorded(entry));
             }
         }
-        rows.addAll(own);
-        rows.sort(Comparator.comparing(row -> row.line().at()));
-        return rows.reversed();
+        return ChangeRecord.latest(records).reversed().stream().map(this::row).toList();
     }
 
-    /** A task of an earlier tab has a line, unless the app has crashed. */
-    private void addRecovered(LoggedEntry entry, List<ChangeRow> rows) {
-        LoggedChange made = line(
-                entry.at(), entry.label(), ChangeResult.outcome(entry.summary().report()));
-        for (int i = rows.size() - 1; i >= 0; i--) {
-            LoggedChange line = rows.get(i).line();
-            boolean isSameTask = line.kind() == made.kind() && line.subject().equals(made.subject());
-            if (isSameTask && line.revision() == entry.revision()) {
-                rows.set(i, new ChangeRow(line, 0, entry.number()));
-                return;
-            }
+    private ChangeRecord unrecorded(LoggedEntry entry) {
+        return begun(
+                entry.change(),
+                entry.at(),
+                ChangeKind.of(entry.label().activity()),
+                entry.label().subject());
+    }
+
+    private ChangeRow row(ChangeRecord change) {
+        if (progress(change.id()).isPresent()) {
+            return new ChangeRow(change, true, false, "", Optional.empty());
         }
-        rows.add(new ChangeRow(made, 0, entry.number()));
-    }
-
-    Optional<JournalEntry> entry(ChangeRow row) {
-        return row.entry() == 0 ? Optional.empty() : journal.getValue().entry(row.entry());
-    }
-
-    /** Returns the row's entry if that has changed one key. */
-    Optional<JournalEntry> edit(ChangeRow row) {
-        return entry(row).filter(entry -> !entry.isBusy() && entry.items().size() == 1);
-    }
-
-    boolean canUndo(ChangeRow row) {
-        return entry(row)
+        boolean canUndo = entry(change.id())
                 .filter(entry -> entry.isUndoable() && !entry.isBusy() && entry.hasAny(JournalEntry.State.DONE))
                 .isPresent();
+        return new ChangeRow(
+                change,
+                false,
+                canUndo,
+                state(change),
+                resumable(change.id()).map(run -> run.summary().pass()));
+    }
+
+    private String state(ChangeRecord change) {
+        Optional<LoggedEntry> resumable = resumable(change.id());
+        if (resumable.isPresent()) {
+            return texts.part(resumable.get().summary().report());
+        }
+        String undone = entry(change.id()).map(texts::undoState).orElse("");
+        if (!undone.isEmpty()) {
+            return undone;
+        }
+        Optional<TaskReport> report = report(change.id());
+        ChangeResult.Outcome outcome = report.map(ChangeResult::outcome).orElse(change.outcome());
+        if (outcome == ChangeResult.Outcome.PARTIAL && report.isPresent()) {
+            return texts.part(report.get());
+        }
+        return outcome == ChangeResult.Outcome.APPLIED ? "" : lines.outcome(outcome);
+    }
+
+    Optional<JournalEntry> entry(ChangeId id) {
+        Journal now = journal.getValue();
+        if (!now.equals(indexed)) {
+            indexed = now;
+            entries.clear();
+            now.entries().forEach(entry -> entries.put(entry.change(), entry));
+        }
+        return Optional.ofNullable(entries.get(id));
+    }
+
+    /** Returns the change's entry if that has changed one key. */
+    Optional<JournalEntry> edit(ChangeId id) {
+        return entry(id).filter(entry -> !entry.isBusy() && entry.items().size() == 1);
+    }
+
+    /** Returns the entries of the rows that have something to undo, newest first, or to redo, oldest first. */
+    List<JournalEntry> targets(List<ChangeRow> rows, Direction direction) {
+        List<JournalEntry> oldestFirst = rows.stream()
+                .flatMap(row -> entry(row.id()).stream())
+                .filter(entry -> hasWork(entry, direction))
+                .sorted(Comparator.comparingLong(JournalEntry::number))
+                .toList();
+        return direction == Direction.UNDO ? oldestFirst.reversed() : oldestFirst;
+    }
+
+    private static boolean hasWork(JournalEntry entry, Direction direction) {
+        if (direction == Direction.REDO) {
+            return entry.hasAny(JournalEntry.State.UNDONE);
+        }
+        return entry.hasAny(JournalEntry.State.DONE) || entry.hasAny(JournalEntry.State.REJECTED);
     }
 
     boolean isToday(ChangeRow row) {
         ZoneId zone = ZoneId.systemDefault();
-        return !LocalDate.ofInstant(row.line().at(), zone)
+        return !LocalDate.ofInstant(row.change().at(), zone)
                 .isBefore(LocalDate.ofInstant(page.context().clock().instant(), zone));
     }
 
-    boolean isPending(ChangeRow row) {
-        return progress(row).isPresent() || resumable(row).isPresent();
-    }
-
-    /** Returns the row's entry if its task was interrupted or cancelled, and has keys left. */
-    Optional<LoggedEntry> resumable(ChangeRow row) {
-        return entry(row).orElse(null) instanceof LoggedEntry run
+    /** Returns the change's entry if its task was interrupted or cancelled, and has keys left. */
+    Optional<LoggedEntry> resumable(ChangeId id) {
+        return entry(id).orElse(null) instanceof LoggedEntry run
                         && run.summary().canContinue()
                 ? Optional.of(run)
                 : Optional.empty();
     }
 
-    Optional<Task.State.Running> progress(ChangeRow row) {
-        return state(row) instanceof Task.State.Running running ? Optional.of(running) : Optional.empty();
+    Optional<Task.State.Running> progress(ChangeId id) {
+        return tasks.task(id).flatMap(Task::progress);
     }
 
     /** Only the latest tasks still have their reports. */
-    Optional<TaskReport> report(ChangeRow row) {
-        return state(row) instanceof Task.State.Finished(var report) ? Optional.of(report) : Optional.empty();
+    Optional<TaskReport> report(ChangeId id) {
+        return tasks.task(id).flatMap(Task::report);
     }
 
-    ChangeResult.Outcome outcome(ChangeRow row) {
-        return report(row).map(ChangeResult::outcome).orElse(row.line().outcome());
-    }
-
-    /** Returns the report of a task that has keys left, or was only partly applied. */
-    Optional<TaskReport> partialReport(ChangeRow row) {
-        return resumable(row)
-                .map(run -> run.summary().report())
-                .or(() -> report(row).filter(_ -> outcome(row) == ChangeResult.Outcome.PARTIAL));
-    }
-
-    private Task.@Nullable State state(ChangeRow row) {
-        return tasks.task(row.task()).map(Task::state).orElse(null);
-    }
-
-    /** Returns why the row's keys cannot be restored from the cluster's history; empty if that can be tried. */
-    Optional<NoRestore> whyNoRestore(ChangeRow row) {
-        LoggedChange line = row.line();
-        if (line.revision() == 0 && line.keyCount() == 0) {
-            return Optional.of(
-                    line.outcome() == ChangeResult.Outcome.UNKNOWN ? NoRestore.UNKNOWN : NoRestore.NO_CHANGED_KEY);
-        }
-        if (line.isV2()) {
-            return Optional.of(page.session().past().isEmpty() ? NoRestore.V2 : NoRestore.V3_SHOWN);
-        }
-        if (line.keys().count() == 0 || line.keys().firstRevision() == 0) {
-            return Optional.of(NoRestore.NO_KEYS);
-        }
-        if (page.session().past().isEmpty()) {
-            return Optional.of(NoRestore.V2_SHOWN);
-        }
-        boolean isOtherCluster = page.session()
-                .etcdClusterId()
-                .filter(id -> !id.equals(line.clusterId()))
+    /** Returns how a change can be taken back without this tab's journal; empty if the journal has it. */
+    Optional<WayBack> wayBack(ChangeRow row) {
+        boolean isInJournal = entry(row.id())
+                .filter(entry -> entry.isUndoable() || entry.isBusy())
                 .isPresent();
-        return isOtherCluster ? Optional.of(NoRestore.OTHER_CLUSTER) : Optional.empty();
+        if (isInJournal || row.isRunning()) {
+            return Optional.empty();
+        }
+        KeyspaceSession session = page.session();
+        return Optional.of(WayBack.of(row.change(), session.past().isPresent(), session.etcdClusterId()));
     }
 
-    enum NoRestore {
-        UNKNOWN,
-        NO_CHANGED_KEY,
-        V2,
-        V3_SHOWN,
-        NO_KEYS,
-        V2_SHOWN,
-        OTHER_CLUSTER
+    /** Reads all keys of a change, of which its record may name only the first. */
+    void readKeys(ChangeRecord change, Consumer<List<Key>> done) {
+        logs.readKeys(change, keys -> {
+            List<Key> known = keys.known();
+            mailbox.post(() -> done.accept(known));
+        });
+    }
+
+    /** Passes on the link that restores a change, once its writes have been read. */
+    void restore(ChangeRecord change, Consumer<Link> follow) {
+        String name = lines.action(change) + ", " + lines.time(change, true);
+        logs.readKeys(change, keys -> mailbox.post(() -> openRestore(keys, name, follow)));
+    }
+
+    private void openRestore(WrittenKeys keys, String name, Consumer<Link> follow) {
+        if (isShown) {
+            follow.accept(new Link.RestoreChange(keys, name));
+        }
     }
 
     private void follow(ChangeLogId changed) {
-        if (isShown && changed.equals(id())) {
+        if (isShown && changed.equals(logId())) {
             logs.read(changed, found -> mailbox.post(() -> stored.set(found)));
         }
     }
 
-    /** A task has a row from its start, and gets its line when it ends. */
-    private void addNewTask() {
-        tasks.task(tasks.startedCount())
-                .filter(task -> task.number() > lastTask)
-                .ifPresent(task -> {
-                    lastTask = task.number();
-                    LoggedChange line =
-                            line(page.context().clock().instant(), task.label(), ChangeResult.Outcome.UNKNOWN);
-                    // The row of a continued task stands for all of it, and the earlier one is only a line of the log.
-                    own.removeIf(row -> task.entry() != 0 && row.entry() == task.entry());
-                    add(new ChangeRow(line, task.number(), task.entry()));
-                });
+    private ChangeRecord begun(ChangeId id, Instant at, ChangeKind kind, String subject) {
+
+        return ChangeRecord.begun(id, at, page.session().access(), kind, subject);
     }
 
-    private LoggedChange line(Instant at, TaskLabel label, ChangeResult.Outcome outcome) {
-        ChangeKind kind = ChangeKind.of(label.activity());
-        return LoggedChange.of(at, page.session().access(), "", kind, label.subject(), ChangeResult.of(outcome));
-    }
-
-    private Consumer<ChangeResult> begin(ChangeKind kind, String subject) {
+    private OpenChange begin(ChangeId id, ChangeKind kind, String subject) {
         KeyspaceSession session = page.session();
-        ConnectionSettings access = session.access();
-        Instant at = page.context().clock().instant();
-        Consumer<LoggedChange> log =
-                logs.begin(id(), () -> mailbox.post(() -> page.host().warn(page.text("changeLog.notSaved"))));
-        return result -> {
-            LoggedChange line =
-                    LoggedChange.of(at, access, session.etcdClusterId().orElse(""), kind, subject, result);
-            mailbox.post(() -> ended(line, result.task()));
-            log.accept(line);
-        };
-    }
-
-    private void ended(LoggedChange line, long task) {
-        if (task != 0) {
-            own.replaceAll(row -> row.task() == task ? new ChangeRow(line, task, row.entry()) : row);
-            return;
+        Instant at = entry(id).map(JournalEntry::at).orElseGet(page.context().clock()::instant);
+        ChangeRecord begun = begun(id, at, kind, subject);
+        if (progress(id).isPresent()) {
+            addOwn(begun);
         }
-        long entry = journal.getValue().entries().reversed().stream()
-                .filter(found -> line.revision() != 0 && found.revision() == line.revision())
-                .mapToLong(JournalEntry::number)
-                .findFirst()
-                .orElse(0);
-        add(new ChangeRow(line, 0, entry));
+        return logs.begin(
+                logId(),
+                begun,
+                result -> {
+                    ChangeRecord completed = begun.completed(
+                            result, session.etcdClusterId(), session.access().separator());
+                    mailbox.post(() -> addOwn(completed));
+                    return completed;
+                },
+                () -> mailbox.post(() -> page.host().warn(page.text("changeLog.notSaved"))));
     }
 
-    private void add(ChangeRow row) {
-        own.add(row);
-        if (own.size() > MAX_OWN_ROWS) {
+    private void addOwn(ChangeRecord change) {
+        for (int i = own.size() - 1; i >= 0; i--) {
+            if (own.get(i).id().equals(change.id())) {
+                own.set(i, change.after(own.get(i)));
+                return;
+            }
+        }
+        own.add(change);
+        if (own.size() > MAX_OWN_RECORDS) {
             own.removeFirst();
         }
     }
 
-    private ChangeLogId id() {
+    private ChangeLogId logId() {
         Ownership ownership = page.host().ownership(page.cluster());
         String name = ownership.own().name();
         // The tab of a deleted connection keeps its name, which another connection may get.

@@ -3,9 +3,8 @@ package io.e3fx.app.keys.changes;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.copyas.RequestText.Program;
 import io.e3fx.app.page.CopyCommands;
-import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.session.changes.LoggedChange;
+import io.e3fx.app.session.changes.ChangeRecord;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
@@ -17,6 +16,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.run.RunSummary;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.undo.Change;
@@ -26,11 +26,9 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ListView;
@@ -51,44 +49,50 @@ final class EntryPane extends VBox {
     private record Line(String text, Icon icon) {}
 
     /**
-     * What the list shows: the skipped keys, and then those of the entry, or else those that the line names.
+     * What the list shows: the skipped keys, and then those of the entry, or else those in the log.
      *
      * @param entry absent while the task runs, because it then changes many times a second
      */
-    private record Content(ChangeRow row, List<TaskFailure> failures, Optional<JournalEntry> entry) {
-        List<Key> named() {
-            return row.line().keys().named();
+    private record Content(
+            ChangeRecord change, List<TaskFailure> failures, Optional<JournalEntry> entry, List<Key> named) {
+        boolean lacksKeys() {
+            return entry.isEmpty() && named.size() < change.keys().count();
         }
 
         int size() {
-            int unnamed = row.line().keys().namesAll() ? 0 : 1;
-            return failures.size() + entry.map(found -> found.items().size()).orElse(named().size() + unnamed);
+            int unnamed = lacksKeys() ? 1 : 0;
+            return failures.size() + entry.map(found -> found.items().size()).orElse(named.size() + unnamed);
         }
     }
+
+    /** All keys of a change whose record names only the first. */
+    private record AllKeys(ChangeRecord change, List<Key> keys) {}
 
     private final Page page;
     private final ChangesViewModel model;
     private final ChangeTexts texts;
     private final LineTexts lineTexts;
-    private final Consumer<Link> follow;
+
     private final Controls ui;
     private final Latest reading;
     private final ListView<Integer> items;
     private final Label note;
     private final Label facts;
-    private final Button restore;
+
     private final MenuButton copy;
     private final ComparisonView comparison;
+    private Optional<ChangeRow> row = Optional.empty();
+    private Optional<AllKeys> allKeys = Optional.empty();
     private Optional<Content> shown = Optional.empty();
     private Optional<PagedList<Line>> lines = Optional.empty();
     private Optional<Change> change = Optional.empty();
 
-    EntryPane(Page page, ChangesViewModel model, ChangeTexts texts, LineTexts lineTexts, Consumer<Link> follow) {
+    EntryPane(Page page, ChangesViewModel model, ChangeTexts texts, LineTexts lineTexts) {
         this.page = page;
         this.model = model;
         this.texts = texts;
         this.lineTexts = lineTexts;
-        this.follow = follow;
+
         ui = page.controls("changes");
         reading = new Latest(page.context().background());
         page.scope().add(reading::cancel);
@@ -107,29 +111,27 @@ final class EntryPane extends VBox {
         items.getSelectionModel().selectedItemProperty().subscribe((_, _) -> readItem());
         note = ui.id("note", Nodes.paragraph("", "entry-note"));
         facts = Nodes.truncating(ui.label("facts", "footer-text"));
-        restore = ui.button("restore", Icon.HISTORY, this::restore);
+
         copy = ui.id("copy", ui.named("copy", new MenuButton(), Styles.SMALL));
         getStyleClass().add("entry-pane");
         setMinSize(130, 0);
         // Toasts cover the bottom of the pane.
-        Node head =
-                Nodes.row("tool-head", facts, Nodes.spacer(), Nodes.unshrinkable(restore), Nodes.unshrinkable(copy));
+        Node head = Nodes.row("tool-head", facts, Nodes.spacer(), Nodes.unshrinkable(copy));
         getChildren().addAll(head, items, comparison, note);
         heightProperty().subscribe(this::fitList);
         showItem();
     }
 
-    void show(Optional<ChangeRow> row) {
-        Optional<Content> content = row.map(found -> new Content(
-                found,
-                model.report(found).map(TaskReport::failures).orElse(List.of()),
-                model.entry(found).filter(entry -> !isRunning(entry))));
+    void show(Optional<ChangeRow> selectedRow) {
+        row = selectedRow;
+        Optional<Content> content = row.map(ChangeRow::change).map(this::content);
         if (content.equals(shown)) {
             showNote();
             return;
         }
+        content.filter(Content::lacksKeys).map(Content::change).ifPresent(this::readAllKeys);
         boolean isSame =
-                row.map(ChangeRow::id).equals(shown.map(old -> old.row().id()));
+                row.map(ChangeRow::id).equals(shown.map(old -> old.change().id()));
         int selected = isSame ? Math.max(0, items.getSelectionModel().getSelectedIndex()) : 0;
         shown = content;
         change = change.filter(_ -> isSame);
@@ -145,25 +147,33 @@ final class EntryPane extends VBox {
         readItem();
     }
 
+    private Content content(ChangeRecord logged) {
+        return new Content(
+                logged,
+                model.report(logged.id()).map(TaskReport::failures).orElse(List.of()),
+                model.entry(logged.id()).filter(entry -> !isRunning(entry)),
+                allKeysOf(logged).orElse(logged.keys().named()));
+    }
+
+    private Optional<List<Key>> allKeysOf(ChangeRecord logged) {
+        return allKeys.filter(all -> all.change().equals(logged)).map(AllKeys::keys);
+    }
+
+    private void readAllKeys(ChangeRecord logged) {
+        if (allKeysOf(logged).isEmpty()) {
+            model.readKeys(logged, keys -> {
+                allKeys = Optional.of(new AllKeys(logged, keys));
+                show(row);
+            });
+        }
+    }
+
     private static boolean isRunning(JournalEntry entry) {
         return entry instanceof LoggedEntry run && run.summary().phase() == RunSummary.Phase.RUNNING;
     }
 
-    /** Opens the restore of an older change, or else shows the selected key. */
-    void open() {
-        if (restore.isVisible()) {
-            restore();
-        } else {
-            revealKey();
-        }
-    }
-
-    private void restore() {
-        LoggedChange line = shown.orElseThrow().row().line();
-        follow.accept(new Link.RestoreChange(line.keys(), lineTexts.action(line) + ", " + lineTexts.time(line, true)));
-    }
-
-    private void revealKey() {
+    /** Shows the selected key in the tree. */
+    void revealKey() {
         if (change.filter(found -> found.kind() == Change.Kind.DIRECTORY_DELETED)
                 .isPresent()) {
             page.cluster()
@@ -233,7 +243,7 @@ final class EntryPane extends VBox {
         }
         String name = at(content.named(), position)
                 .map(texts::key)
-                .orElseGet(() -> lineTexts.more(content.row().line().keys()));
+                .orElseGet(() -> lineTexts.more(content.change().keys()));
         return new Line(name, Icon.KEY);
     }
 
@@ -285,44 +295,39 @@ final class EntryPane extends VBox {
     }
 
     private void showNote() {
-        Optional<ChangeRow> row = shown.map(Content::row);
-        Optional<ChangeRow> past = row.filter(this::isBeyondUndo);
-        Optional<ChangesViewModel.NoRestore> denial = past.flatMap(model::whyNoRestore);
-        Nodes.show(restore, past.isPresent() && denial.isEmpty());
-        note.setText(row.map(this::subjectWithoutKeys).orElse("")
-                + ui.texts()
-                        .join(
-                                row.flatMap(model::progress)
-                                        .map(texts::progress)
-                                        .orElse(""),
-                                failure().map(texts::describeFailure).orElse(""),
-                                row.flatMap(model::report)
-                                        .filter(report -> !report.isAllDone() && !comparison.isVisible())
-                                        .map(texts::report)
-                                        .orElse(""),
-                                change.flatMap(Change::rejection)
-                                        .map(texts::rejection)
-                                        .orElse(""),
-                                denial.map(reason -> ui.text("noRestore." + reason))
-                                        .orElse(restore.isVisible() ? ui.text("older") : "")));
+        Optional<ChangeId> id = row.map(ChangeRow::id);
+        Stream<Optional<String>> sentences = Stream.of(
+                id.flatMap(model::progress).map(texts::progress),
+                failure().map(texts::describeFailure),
+                row.map(this::result),
+                change.flatMap(Change::rejection).map(texts::rejection),
+                row.flatMap(model::wayBack).map(way -> ui.text("wayBack." + way)));
+        note.setText(
+                row.map(this::subjectWithoutKeys).orElse("") + ui.texts().join(sentences.flatMap(Optional::stream)));
         Nodes.show(note, !note.getText().isEmpty());
-        facts.setText(row.map(ChangeRow::line).map(this::facts).orElse(""));
+        facts.setText(row.map(ChangeRow::change).map(this::facts).orElse(""));
     }
 
-    private boolean isBeyondUndo(ChangeRow row) {
-        boolean isInJournal = model.entry(row)
-                .filter(entry -> entry.isUndoable() || entry.isBusy())
-                .isPresent();
-        return !isInJournal && model.progress(row).isEmpty();
+    /** Counts the keys of a task that has not done everything, unless a diff needs the space. */
+    private String result(ChangeRow shownRow) {
+        if (comparison.isVisible()) {
+            return "";
+        }
+        Optional<TaskReport> report = model.report(shownRow.id());
+        if (report.isEmpty()) {
+            return lineTexts.left(shownRow.change());
+        }
+        return report.get().isAllDone() ? "" : texts.report(report.get());
     }
 
     /** The row's cell may have cut it off. */
-    private String subjectWithoutKeys(ChangeRow row) {
-        boolean isShown = items.getItems().isEmpty() && model.progress(row).isEmpty();
-        return isShown && !row.line().subject().isEmpty() ? row.line().subject() + "\n" : "";
+    private String subjectWithoutKeys(ChangeRow shownRow) {
+        String subject = shownRow.change().subject();
+        boolean isShown = items.getItems().isEmpty() && !shownRow.isRunning();
+        return isShown && !subject.isEmpty() ? subject + "\n" : "";
     }
 
-    private String facts(LoggedChange line) {
+    private String facts(ChangeRecord line) {
         return Stream.of(
                         line.user(),
                         lineTexts.revision(line),

@@ -115,7 +115,10 @@ final class InterruptedRuns {
 
     private void checked(LoggedEntry entry, Evidence evidence) {
         switch (evidence) {
-            case CONFIRMED -> confirmed.remove(entry.number());
+            case CONFIRMED -> {
+                confirmed.remove(entry.number());
+                changes.logSettled(entry);
+            }
             case CONTRADICTED -> warn("interrupted.otherHistory", entry);
             case NONE -> unproven.add(entry.number());
         }
@@ -150,8 +153,7 @@ final class InterruptedRuns {
 
     private void update() {
         entries(Phase.INTERRUPTED)
-                .forEach(entry ->
-                        tasks.correct(entry.passLabel(), entry.summary().report()));
+                .forEach(entry -> tasks.correct(entry.change(), entry.summary().report()));
         settling.activeProperty().set(!entriesToSettle().isEmpty());
         newest().ifPresentOrElse(this::show, banner::hide);
     }
@@ -181,7 +183,7 @@ final class InterruptedRuns {
                 .join(
                         texts.counts(run.report()),
                         page.text("interrupted.left", run.remainingCount()),
-                        tasks.quotaStop(entry.passLabel())
+                        tasks.quotaStop(entry.change())
                                 .map(texts::describeFailure)
                                 .orElse(""));
         banner.display(Banner.Tone.WARNING, title, message, resume, undo, dismiss);

@@ -1,10 +1,12 @@
 package io.e3fx.app.keys.changes;
 
 import io.e3fx.app.session.changes.ChangeKind;
+import io.e3fx.app.session.changes.ChangeRecord;
 import io.e3fx.app.session.changes.ChangeResult;
-import io.e3fx.app.session.changes.LoggedChange;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.Key;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.task.LeftKeys;
 import io.e3fx.keyspace.task.WrittenKeys;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -14,14 +16,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Words a line of the log, for its row and for a ticket. Immutable.
+ * Words the record of a change, for its row and for a ticket. Immutable.
  *
  * @param isLocal whether the log is that of a local cluster
  */
 record LineTexts(Texts texts, char separator, boolean isLocal) {
 
-    /** A row names this many keys without counting them. */
-    private static final int MAX_UNCOUNTED = 3;
+    /** A row names this many keys, and so does a ticket that cannot name all. */
+    private static final int FEW = 3;
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
     private static final DateTimeFormatter DATE_AND_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
@@ -37,93 +39,104 @@ record LineTexts(Texts texts, char separator, boolean isLocal) {
     private static final Set<ChangeKind> OF_SELECTED_ROWS =
             Set.of(ChangeKind.COMPARE, ChangeKind.IMPORT, ChangeKind.RESTORE, ChangeKind.UNDO, ChangeKind.REDO);
 
-    String time(LoggedChange line, boolean withDate) {
-        return time(line, withDate ? DATE_AND_TIME : TIME);
+    String time(ChangeRecord change, boolean withDate) {
+        return time(change, withDate ? DATE_AND_TIME : TIME);
     }
 
-    private static String time(LoggedChange line, DateTimeFormatter format) {
-        return format.format(line.at().atZone(ZoneId.systemDefault()));
+    private static String time(ChangeRecord change, DateTimeFormatter format) {
+        return format.format(change.at().atZone(ZoneId.systemDefault()));
     }
 
-    String action(LoggedChange line) {
-        String action = text("kind." + line.kind());
-        boolean mayCoverBoth = isLocal && IN_BOTH_APIS.contains(line.kind());
-        return line.isV2() && !mayCoverBoth ? text("inV2", action) : action;
+    String action(ChangeRecord change) {
+        String action = text("kind." + change.kind());
+        boolean mayCoverBoth = isLocal && IN_BOTH_APIS.contains(change.kind());
+        return change.isV2() && !mayCoverBoth ? text("inV2", action) : action;
     }
 
-    /** Names the directory once, and first, because a cell cuts off what follows. */
-    String target(LoggedChange line) {
-        WrittenKeys keys = line.keys();
-        if (keys.count() <= 1 && keys.namesAll()) {
-            return fields(withSubject(line, names(keys)), count(line));
+    /** Has the count first, and names the directory once, because a cell cuts off what follows. */
+    String target(ChangeRecord change) {
+        if (!hasSeveralKeys(change)) {
+            return withAtMostOneKey(change);
         }
+        WrittenKeys keys = change.keys();
+        boolean hasRoute = change.kind() == ChangeKind.MOVE || change.kind() == ChangeKind.COPY;
+        if (hasRoute) {
+            return text("counted", count(change), change.subject());
+        }
+        String names =
+                keys.named().stream().limit(FEW).map(key -> relative(key, keys)).collect(Collectors.joining(", "));
+        boolean namesAll = keys.namesAll() && keys.count() <= FEW;
+        return fields(
+                text("keysIn", count(change), directory(keys), namesAll ? names : names + ", …"), change.subject());
+    }
+
+    private String relative(Key key, WrittenKeys keys) {
         int start = keys.prefix().size() > 1 ? keys.prefix().size() : 0;
-        String relative = keys.named().stream()
-                .map(key -> key.bytes().size() == start
-                        ? key.toString(separator)
-                        : key.bytes().slice(start, key.bytes().size()).toString())
-                .collect(Collectors.joining(", "));
-        // In "/app/db/host, name", the second key would seem to be in /app/db.
-        boolean isPlain = start == 0 || relative.indexOf(separator) < 0;
-        if (keys.count() <= MAX_UNCOUNTED && keys.namesAll() && isPlain) {
-            return withSubject(line, keys.prefix().slice(0, start) + relative);
+        boolean isDirectoryItself = key.bytes().size() == start;
+        return isDirectoryItself
+                ? key.toString(separator)
+                : key.bytes().slice(start, key.bytes().size()).toString();
+    }
+
+    private static boolean hasSeveralKeys(ChangeRecord change) {
+        return !change.isKeyInSubject()
+                && (change.keys().count() > 1 || !change.keys().namesAll());
+    }
+
+    private String withAtMostOneKey(ChangeRecord change) {
+        if (change.isKeyInSubject()) {
+            return change.subject();
         }
-        // The names include both ends of a move, and v2 directories.
-        int count = line.keyCount() > 0 ? line.keyCount() : keys.count();
-        String counted = text("keysIn", count, directory(keys), relative + (keys.namesAll() ? "" : ", …"));
-        // The IDs of many leases would fill the cell.
-        return line.kind() == ChangeKind.REVOKE_LEASE ? fields(counted, line.subject()) : withSubject(line, counted);
+        if (change.keys().count() == 1) {
+            String key = names(change.keys().named());
+            return change.subject().isEmpty() ? key : change.subject() + ": " + key;
+        }
+        boolean needsCount = change.keyCount() > (OF_SELECTED_ROWS.contains(change.kind()) ? 0 : 1);
+        return needsCount ? text("counted", change.keyCount(), change.subject()) : change.subject();
+    }
+
+    /** The written keys include both ends of a move, and v2 directories. */
+    private static int count(ChangeRecord change) {
+        return change.keyCount() > 0 ? change.keyCount() : change.keys().count();
     }
 
     /** The end of one key tells most. A revoke's target has sentences, whose ends would join into a false one. */
-    static boolean mayOmitMiddle(LoggedChange line) {
-        return line.keys().count() == 1 && line.kind() != ChangeKind.REVOKE_LEASE;
+    static boolean mayOmitMiddle(ChangeRecord change) {
+        return change.keys().count() == 1 && change.kind() != ChangeKind.REVOKE_LEASE;
     }
 
     /** Has whole names, for which the reader can search. */
-    String copied(LoggedChange line, String outcome) {
-        WrittenKeys keys = line.keys();
-        String names = Stream.of(names(keys), more(keys))
-                .filter(part -> !part.isEmpty())
-                .collect(Collectors.joining(" "));
+    String copied(ChangeRecord change, String outcome) {
         return fields(
-                time(line, COPIED_TIME),
-                line.user(),
-                action(line),
-                withSubject(line, names),
-                count(line),
+                time(change, COPIED_TIME),
+                change.user(),
+                action(change),
+                hasSeveralKeys(change) ? copiedKeys(change) : withAtMostOneKey(change),
                 outcome,
-                revision(line));
+                left(change),
+                revision(change));
+    }
+
+    private String copiedKeys(ChangeRecord change) {
+        WrittenKeys keys = change.keys();
+        boolean namesAll = keys.namesAll() && keys.count() <= WrittenKeys.MAX_NAMED;
+        String names = namesAll
+                ? names(keys.named())
+                : names(keys.named().stream().limit(FEW).toList()) + " " + more(keys);
+        return fields(text("counted", count(change), names.strip()), change.subject());
     }
 
     private static String fields(String... fields) {
         return Stream.of(fields).filter(field -> !field.isEmpty()).collect(Collectors.joining("  "));
     }
 
-    /** Empty if the line names its only key. */
-    private String count(LoggedChange line) {
-        boolean hasOnlyDirectory = line.keys().count() == 0 && OF_SELECTED_ROWS.contains(line.kind());
-        return line.keyCount() > (hasOnlyDirectory ? 0 : 1) ? text("keys", line.keyCount()) : "";
+    private String names(List<Key> keys) {
+        return keys.stream().map(key -> key.toString(separator)).collect(Collectors.joining(", "));
     }
 
-    /** The subject of a move or copy of one key has all its names. */
-    private String withSubject(LoggedChange line, String keys) {
-        List<String> words = List.of(line.subject().split(" "));
-        boolean hasAll = line.keys().namesAll()
-                && line.keys().named().stream().allMatch(key -> words.contains(key.toString(separator)));
-        if (hasAll) {
-            return line.subject();
-        }
-        return line.subject().isEmpty() ? keys : line.subject() + ": " + keys;
-    }
-
-    private String names(WrittenKeys keys) {
-        return keys.named().stream().map(key -> key.toString(separator)).collect(Collectors.joining(", "));
-    }
-
-    /** Says where the keys are that are not named; empty if there are none. */
+    /** Says where the keys are that are not named. */
     String more(WrittenKeys keys) {
-        return keys.namesAll() ? "" : text("more", directory(keys));
+        return text("more", directory(keys));
     }
 
     private static String directory(WrittenKeys keys) {
@@ -132,8 +145,22 @@ record LineTexts(Texts texts, char separator, boolean isLocal) {
                 : keys.prefix().toString();
     }
 
-    String revision(LoggedChange line) {
-        return line.revision() == 0 ? "" : text(line.isV2() ? "index" : "revision", Long.toString(line.revision()));
+    /** Counts the keys that a task has left unchanged; empty if there are none. */
+    String left(ChangeRecord change) {
+        LeftKeys left = change.left();
+        return texts.join(
+                texts.ifAny("report.kept", left.keptCount()),
+                texts.ifAny("report.skipped", left.skippedCount()),
+                texts.ifAny("report.failed", left.failedCount()));
+    }
+
+    String revision(ChangeRecord change) {
+        if (change.keys().lastRevision().isEmpty()) {
+            return "";
+        }
+        return text(
+                change.isV2() ? "index" : "revision",
+                Long.toString(change.keys().lastRevision().getAsLong()));
     }
 
     String outcome(ChangeResult.Outcome outcome) {

@@ -1,15 +1,16 @@
 package io.e3fx.app.keys.changes;
 
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
+import java.util.Optional;
 
 /**
  * A running or finished operation on many keys. Immutable.
  *
- * @param number increases with each task
- * @param entry the number of the journal entry that it fills; 0 for an undo or redo
+ * @param entry the change whose journal entry it fills, undoes or redoes
  */
-public record Task(long number, long entry, TaskLabel label, State state) {
+public record Task(ChangeId id, ChangeId entry, TaskLabel label, State state) {
 
     public sealed interface State {
         /**
@@ -27,7 +28,15 @@ public record Task(long number, long entry, TaskLabel label, State state) {
         return state instanceof State.Running;
     }
 
+    Optional<State.Running> progress() {
+        return state instanceof State.Running running ? Optional.of(running) : Optional.empty();
+    }
+
+    Optional<TaskReport> report() {
+        return state instanceof State.Finished(var report) ? Optional.of(report) : Optional.empty();
+    }
+
     Task with(State next) {
-        return new Task(number, entry, label, next);
+        return new Task(id, entry, label, next);
     }
 }

@@ -5,6 +5,7 @@ import io.e3fx.app.session.changes.ChangeIntent;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.ui.Background;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.QuotaGuard;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -39,8 +40,8 @@ public final class TasksViewModel implements AutoCloseable {
     private final ObservableList<Task> tasks = FXCollections.observableArrayList();
     private final ObservableList<Task> readOnlyTasks = FXCollections.unmodifiableObservableList(tasks);
     private final ReadOnlyIntegerWrapper runningCount = new ReadOnlyIntegerWrapper();
-    private final Map<Long, Watcher> watchers = new HashMap<>();
-    private long lastNumber;
+    private final Map<ChangeId, Watcher> watchers = new HashMap<>();
+    private long startedCount;
 
     public TasksViewModel(Background background, Supplier<Optional<QuotaGuard>> quotaGuards) {
         this.quotaGuards = quotaGuards;
@@ -59,91 +60,92 @@ public final class TasksViewModel implements AutoCloseable {
     /**
      * Starts a task.
      *
-     * @param entry the number of the journal entry that the job fills; 0 for an undo or redo
+     *
      * @param result says what the job has written; called on its thread
      * @param whenDone receives the report on the FX thread
      * @return false if the task was not started because too many are running
      */
     public boolean start(
             TaskLabel label,
-            long entry,
+            Job job,
+            Function<TaskReport, ChangeResult> result,
+            Consumer<? super TaskReport> whenDone) {
+        ChangeId id = background.gate().newChange();
+        return start(id, id, label, job, result, whenDone);
+    }
+
+    /** Starts a task that works on the entry of a change. One that continues that change has its ID, and replaces its task. */
+    boolean start(
+            ChangeId id,
+            ChangeId entry,
+            TaskLabel label,
             Job job,
             Function<TaskReport, ChangeResult> result,
             Consumer<? super TaskReport> whenDone) {
         if (watchers.size() >= MAX_RUNNING) {
             return false;
         }
-        long number = ++lastNumber;
-        Watcher watcher = new Watcher(number);
-        watchers.put(number, watcher);
-        tasks.addFirst(new Task(number, entry, label, new State.Running(0, 0, false)));
+        startedCount++;
+        Watcher watcher = new Watcher(id);
+        watchers.put(id, watcher);
+        tasks.removeIf(task -> task.id().equals(id));
+        tasks.addFirst(new Task(id, entry, label, new State.Running(0, 0, false)));
         runningCount.set(watchers.size());
         Consumer<TaskReport> finish = report -> {
-            watchers.remove(number);
-            change(number, new State.Finished(report));
+            watchers.remove(id);
+            change(id, new State.Finished(report));
             runningCount.set(watchers.size());
             forgetOldest();
             whenDone.accept(report);
         };
         background.change(
+                id,
                 new ChangeIntent<TaskReport>(
                         ChangeKind.of(label.activity()),
                         label.subject(),
-                        report -> logged(label, result.apply(report).ofTask(number))),
+                        report -> result.apply(report).labeled(label)),
                 () -> job.run(watcher),
                 finish,
                 _ -> finish.accept(TaskReport.UNKNOWN));
         return true;
     }
 
-    /** The keys alone say neither where they came from, nor what an unfinished task was meant to change. */
-    private static ChangeResult logged(TaskLabel label, ChangeResult result) {
-        // An undo or redo of a move names both ends of each key.
-        boolean hasSource = label.hasSource() || result.keys().count() > result.keyCount();
-        boolean needsLabel = hasSource || result.outcome() != ChangeResult.Outcome.APPLIED;
-        return needsLabel ? result.naming(label.subject()) : result;
-    }
-
     /** Cancels a task. Steps in flight still complete. */
-    public void cancel(long number) {
-        Watcher watcher = watchers.get(number);
+    public void cancel(ChangeId id) {
+        Watcher watcher = watchers.get(id);
         if (watcher != null) {
             watcher.cancelled.set(true);
             watcher.show();
         }
     }
 
-    /** Corrects the report of the newest task with this label whose outcome was partly unknown. */
-    void correct(TaskLabel label, TaskReport totals) {
-        for (Task task : tasks) {
-            if (task.label().equals(label)
-                    && task.state() instanceof State.Finished(var report)
-                    && report.isUncertain()) {
-                change(task.number(), new State.Finished(report.settledAs(totals)));
-                return;
-            }
-        }
+    /** Corrects the report of the latest task on this entry, if its outcome was partly unknown. */
+    void correct(ChangeId entry, TaskReport totals) {
+        latestOn(entry)
+                .ifPresent(task -> task.report()
+                        .filter(TaskReport::isUncertain)
+                        .ifPresent(report -> change(task.id(), new State.Finished(report.settledAs(totals)))));
     }
 
-    /** Returns why the newest task with this label stopped, if that was for lack of space. */
-    Optional<TaskFailure> quotaStop(TaskLabel label) {
-        for (Task task : tasks) {
-            if (task.label().equals(label) && task.state() instanceof State.Finished(var report)) {
-                return report.failures().stream()
-                        .filter(TaskFailure.NearQuota.class::isInstance)
-                        .findFirst();
-            }
-        }
-        return Optional.empty();
+    /** Returns why the latest task on this entry stopped, if that was for lack of space. */
+    Optional<TaskFailure> quotaStop(ChangeId entry) {
+        return latestOn(entry).flatMap(Task::report).stream()
+                .flatMap(report -> report.failures().stream())
+                .filter(TaskFailure.NearQuota.class::isInstance)
+                .findFirst();
+    }
+
+    private Optional<Task> latestOn(ChangeId entry) {
+        return tasks.stream().filter(task -> task.entry().equals(entry)).findFirst();
     }
 
     /** The number of tasks so far, including those that have been discarded. */
     public long startedCount() {
-        return lastNumber;
+        return startedCount;
     }
 
-    Optional<Task> task(long number) {
-        return tasks.stream().filter(task -> task.number() == number).findFirst();
+    Optional<Task> task(ChangeId id) {
+        return tasks.stream().filter(task -> task.id().equals(id)).findFirst();
     }
 
     @Override
@@ -151,9 +153,9 @@ public final class TasksViewModel implements AutoCloseable {
         watchers.values().forEach(watcher -> watcher.cancelled.set(true));
     }
 
-    private void change(long number, State state) {
+    private void change(ChangeId id, State state) {
         for (int i = 0; i < tasks.size(); i++) {
-            if (tasks.get(i).number() == number) {
+            if (tasks.get(i).id().equals(id)) {
                 tasks.set(i, tasks.get(i).with(state));
                 return;
             }
@@ -171,14 +173,14 @@ public final class TasksViewModel implements AutoCloseable {
 
     /** Forwards progress to the FX thread, at most once per pulse. */
     private final class Watcher implements Job.Monitor {
-        private final long number;
+        private final ChangeId id;
         private final AtomicBoolean cancelled = new AtomicBoolean();
         private final AtomicBoolean isPosted = new AtomicBoolean();
         private volatile int done;
         private volatile int total;
 
-        Watcher(long number) {
-            this.number = number;
+        Watcher(ChangeId id) {
+            this.id = id;
         }
 
         @Override
@@ -209,8 +211,8 @@ public final class TasksViewModel implements AutoCloseable {
         }
 
         void show() {
-            if (watchers.containsKey(number)) {
-                change(number, new State.Running(done, total, cancelled.get()));
+            if (watchers.containsKey(id)) {
+                change(id, new State.Running(done, total, cancelled.get()));
             }
         }
     }

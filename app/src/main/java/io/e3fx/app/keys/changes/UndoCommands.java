@@ -19,6 +19,7 @@ import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.LoggedEntry;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import javafx.beans.value.ObservableValue;
 
 /** Runs undo and redo for one cluster, with their confirmations and notifications. Confined to the FX thread. */
@@ -39,6 +40,38 @@ public final class UndoCommands implements UndoViewModel.Prompts {
     /** Undoes or redoes the journal entry with the given number. */
     public void undoOrRedo(long number, Direction direction) {
         changes.undoOrRedo(number, direction, this);
+    }
+
+    /** Undoes or redoes the entries in their order, after one question. Stops after a task that has not run to its end. */
+    void undoOrRedo(List<JournalEntry> entries, Direction direction) {
+        if (entries.size() == 1) {
+            undoOrRedo(entries.getFirst().number(), direction);
+            return;
+        }
+        KeyTally total = entries.stream().map(entry -> entry.tally(direction)).reduce(KeyTally.NONE, KeyTally::plus);
+        String what = page.text(
+                "tasks.summary",
+                page.text("changes.several." + direction, entries.size()),
+                page.text("report.done", total.plannedText(page.context().texts())));
+        List<String> titles = entries.stream().map(texts::title).toList();
+        page.gate()
+                .confirm(
+                        Impact.BULK,
+                        "review.undo",
+                        what,
+                        titles,
+                        titles.size(),
+                        () -> runInTurn(entries, direction, page.gate().consent()));
+    }
+
+    private void runInTurn(List<JournalEntry> entries, Direction direction, Executor consent) {
+        List<JournalEntry> rest = entries.subList(1, entries.size());
+        changes.undoOrRedo(entries.getFirst().number(), direction, this, report -> {
+            boolean hasEnded = report.end() == TaskReport.End.COMPLETE && !report.isUncertain();
+            if (hasEnded && !rest.isEmpty() && !isClosed) {
+                consent.execute(() -> runInTurn(rest, direction, consent));
+            }
+        });
     }
 
     /** Whether the journal entry with the given number has been undone, at least in part. */

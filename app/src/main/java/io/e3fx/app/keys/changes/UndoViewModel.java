@@ -1,6 +1,8 @@
 package io.e3fx.app.keys.changes;
 
+import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeResult;
+import io.e3fx.app.session.changes.OpenChange;
 import io.e3fx.app.session.connection.Origin;
 import io.e3fx.app.session.connection.Ownership;
 import io.e3fx.app.ui.Background;
@@ -10,10 +12,13 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.run.LogStore;
 import io.e3fx.keyspace.run.Pass;
+import io.e3fx.keyspace.run.RunSummary;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.task.WrittenKeys;
 import io.e3fx.keyspace.undo.Journal;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournalEntry;
@@ -24,6 +29,7 @@ import io.e3fx.keyspace.undo.LoggedEntry;
 import io.e3fx.keyspace.undo.OwnWrites;
 import io.e3fx.keyspace.undo.UndoRun;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -163,35 +169,44 @@ public final class UndoViewModel implements AutoCloseable {
 
     /** Undoes or redoes an entry. Does nothing while another undo or redo is running. */
     public void undoOrRedo(long number, Direction direction, Prompts prompts) {
+        undoOrRedo(number, direction, prompts, _ -> {});
+    }
+
+    /** Also passes on the report after it has been shown, if the task was started. */
+    void undoOrRedo(long number, Direction direction, Prompts prompts, Consumer<TaskReport> then) {
         Optional<JournalEntry> entry = journalHolder.journal().entry(number);
         if (entry.filter(JournalEntry::isBusy).isPresent()) {
             prompts.showUnfinished(entry.get());
         } else if (!isRunning && entry.isPresent()) {
-            prompts.confirm(direction, entry.get(), () -> undoOrRedo(entry.get(), direction, prompts));
+            prompts.confirm(direction, entry.get(), () -> undoOrRedo(entry.get(), direction, prompts, then));
         }
     }
 
-    private void undoOrRedo(JournalEntry entry, Direction direction, Prompts prompts) {
+    private void undoOrRedo(JournalEntry entry, Direction direction, Prompts prompts, Consumer<TaskReport> then) {
         if (isRunning) {
             return;
         }
         List<TreePath> corrupt =
                 entry.corruptKeys(direction).stream().map(keys::locate).toList();
         if (corrupt.isEmpty()) {
-            start(entry, direction, prompts);
+            start(entry, direction, prompts, then);
         } else {
-            prompts.confirmLostBytes(corrupt, () -> start(entry, direction, prompts));
+            prompts.confirmLostBytes(corrupt, () -> start(entry, direction, prompts, then));
         }
     }
 
-    private void start(JournalEntry entry, Direction direction, Prompts prompts) {
+    private void start(JournalEntry entry, Direction direction, Prompts prompts, Consumer<TaskReport> then) {
         TaskLabel.Activity activity = direction == Direction.UNDO ? TaskLabel.Activity.UNDO : TaskLabel.Activity.REDO;
         startIfItFits(
-                new TaskLabel(activity, entry.label().subject()),
+                entry.label().as(activity),
+                entry.change(),
                 Optional.empty(),
                 entry.growth(direction),
                 access -> new UndoRun(access, entry, direction),
-                report -> prompts.showResult(direction, entry, report),
+                report -> {
+                    prompts.showResult(direction, entry, report);
+                    then.accept(report);
+                },
                 prompts);
     }
 
@@ -200,6 +215,7 @@ public final class UndoViewModel implements AutoCloseable {
         if (!isRunning && entry.log().summary().canContinue()) {
             startIfItFits(
                     entry.passLabel(),
+                    entry.change(),
                     Optional.of(entry).filter(_ -> entry.summary().pass() == Pass.APPLY),
                     entry.summary().growth(entry.summary().pass()),
                     access -> access.continuation(entry),
@@ -210,6 +226,7 @@ public final class UndoViewModel implements AutoCloseable {
 
     private void startIfItFits(
             TaskLabel label,
+            ChangeId entry,
             Optional<LoggedEntry> continued,
             Growth growth,
             Function<JournaledKeys, Job> work,
@@ -217,12 +234,13 @@ public final class UndoViewModel implements AutoCloseable {
             Prompts prompts) {
         prompts.checkSpace(
                 growth,
-                () -> start(label, continued, work, whenDone, prompts),
-                () -> start(label, continued, work.andThen(Job::ignoringQuota), whenDone, prompts));
+                () -> start(label, entry, continued, work, whenDone, prompts),
+                () -> start(label, entry, continued, work.andThen(Job::ignoringQuota), whenDone, prompts));
     }
 
     private void start(
             TaskLabel label,
+            ChangeId entry,
             Optional<LoggedEntry> continued,
             Function<JournaledKeys, Job> work,
             Consumer<TaskReport> whenDone,
@@ -230,8 +248,9 @@ public final class UndoViewModel implements AutoCloseable {
         isRunning = true;
         JournaledKeys tracked = keys.withOwnWrittenKeys();
         boolean isStarted = tasks.start(
+                continued.isPresent() ? entry : background.gate().newChange(),
+                entry,
                 label,
-                continued.map(LoggedEntry::number).orElse(0L),
                 monitor -> work.apply(tracked.withRetries(monitor::isCancelled)).run(monitor),
                 report -> ChangeResult.of(totals(report, continued), tracked.written()),
                 report -> {
@@ -250,6 +269,28 @@ public final class UndoViewModel implements AutoCloseable {
                 .filter(_ -> !report.isUncertain())
                 .map(entry -> entry.log().summary().report())
                 .orElse(report);
+    }
+
+    /** Completes the record of an interrupted task, once the cluster has shown which keys it wrote. */
+    void logSettled(LoggedEntry entry) {
+        RunSummary run = entry.log().summary();
+        if (run.pass() != Pass.APPLY || run.phase() != RunSummary.Phase.INTERRUPTED) {
+            return;
+        }
+        TaskLabel label = entry.label();
+        OpenChange change = background.gate().log(entry.change(), ChangeKind.of(label.activity()), label.subject());
+        background.execute(() -> change.accept(settled(entry, run.report()).labeled(label)));
+    }
+
+    private static ChangeResult settled(LoggedEntry entry, TaskReport report) {
+        WrittenKeys.Collector written = new WrittenKeys.Collector();
+        try {
+            entry.log().collectDone(written);
+        } catch (UncheckedIOException _) {
+            // The tab was closed meanwhile.
+            return ChangeResult.of(ChangeResult.Outcome.UNKNOWN);
+        }
+        return ChangeResult.of(report, written.collected());
     }
 
     /** Leaves an interrupted run as it is. It can be continued or undone until the tab is closed. */

@@ -25,6 +25,7 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.task.KeyWrite;
 import io.e3fx.keyspace.task.WrittenKeys;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -178,15 +179,14 @@ public final class DraftTransaction {
     }
 
     private static ChangeResult logged(Map<Key, WriteOutcome> outcomes) {
-        ChangeResult any = outcomes.values().stream()
+        ChangeResult.Outcome outcome = outcomes.values().stream()
                 .findAny()
-                .map(ChangeResult::of)
-                .orElse(ChangeResult.of(ChangeResult.Outcome.UNKNOWN));
-        return any.keyCount() == 0
-                ? any
-                : ChangeResult.of(
-                        any.outcome(),
-                        WrittenKeys.NONE.plus(any.keys().lastRevision(), List.copyOf(outcomes.keySet())));
+                .map(any -> ChangeResult.of(any).outcome())
+                .orElse(ChangeResult.Outcome.UNKNOWN);
+        List<KeyWrite> writes = outcomes.values().stream()
+                .flatMap(each -> ChangeResult.of(each).keys().writes().stream())
+                .toList();
+        return ChangeResult.of(outcome, WrittenKeys.of(writes));
     }
 
     /** Returns outcomes of one kind: for all keys if applied, for those in conflict, or else for the first. Blocks. */

@@ -4,6 +4,7 @@ import io.e3fx.app.session.changes.ChangeIntent;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.v2.ConflictText;
+import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyAccess;
@@ -141,8 +142,9 @@ public final class TtlViewModel {
             return;
         }
         state.set(new State.Waiting());
+        ChangeKind kind = write.ttl() instanceof Ttl.NoExpiry ? ChangeKind.REMOVE_TTL : ChangeKind.SET_TTL;
         background.change(
-                ChangeIntent.ofKey(ChangeKind.TTL, access.locate(write.key())).from(Sent::outcome),
+                ChangeIntent.ofKey(kind, access.locate(write.key())).from(Sent::outcome),
                 () -> write(write),
                 sent -> finish(sent.next()),
                 failure -> finish(new State.Failed(WriteOutcome.of(failure), Optional.empty())));

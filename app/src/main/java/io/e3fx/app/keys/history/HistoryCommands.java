@@ -76,7 +76,7 @@ public final class HistoryCommands {
         }
     }
 
-    private void travelTo(TreePath path, long revision) {
+    public void travelTo(TreePath path, long revision) {
         travel.open(revision, () -> cluster.keys().reveal(path));
     }
 

@@ -52,6 +52,11 @@ interface ComparisonSide {
         return Optional.empty();
     }
 
+    /** Returns the name of the file that is imported; empty if there is none. */
+    default String fileName() {
+        return "";
+    }
+
     /** Returns the controls that appear between the fields and the differences. */
     default List<Node> options() {
         return List.of();
@@ -72,6 +77,9 @@ interface ComparisonSide {
 
     /** Offers the options that may make an invalid file readable. */
     default void show(InvalidFileException failure) {}
+
+    /** Offers another way after a failure to read the source. */
+    default void show(EtcdException failure) {}
 
     /** Whether the user may ask for the keys that only the destination has, in order to delete them. */
     default boolean mayFindDeletes(Preview preview) {

@@ -169,6 +169,7 @@ final class DifferencesDialog extends PreviewDialog {
     @Override
     protected String describe(EtcdException failure) {
         scope = initialScope;
+        side.show(failure);
         return side.describe(failure).orElseGet(() -> super.describe(failure));
     }
 

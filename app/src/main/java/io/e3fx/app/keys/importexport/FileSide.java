@@ -373,6 +373,15 @@ final class FileSide implements ComparisonSide {
     }
 
     @Override
+    public String fileName() {
+        return pathField
+                .path()
+                .filter(_ -> storeAsKeys.isPresent())
+                .map(file -> String.valueOf(file.getFileName()))
+                .orElse("");
+    }
+
+    @Override
     public String name() {
         return storeAsKeys.isPresent() ? "import" : "compare.file";
     }

@@ -77,7 +77,10 @@ public final class ImportExportTool implements Tool {
         });
         panes.onLink(
                 Link.RestoreChange.class,
-                link -> show(new ChangeSide(page, link.keys(), link.name()), Scope.BOTH, Activity.RESTORE)
+                link -> show(
+                                new ChangeSide(page, link.keys(), link.name(), panes::follow),
+                                Scope.BOTH,
+                                Activity.RESTORE)
                         .preview());
         page.scope().add(copying::cancel);
         panes.onLink(Link.CopyPuts.class, link -> copyPuts(KeyScope.of(link.selection())));
@@ -300,7 +303,7 @@ public final class ImportExportTool implements Tool {
                 page.cluster().readLive();
             }
             operations.run(
-                    new TaskLabel(activity, subject),
+                    new TaskLabel(activity, subject, side.fileName(), Optional.empty()),
                     plan,
                     omitted,
                     page.cluster().editor()::reload);

@@ -196,7 +196,11 @@ public final class OperationCommands implements TreeDrops {
     public void run(TaskLabel named, Plan plan, String omitted, Runnable whenAllDone) {
         // The source's name would otherwise suggest that its values were written.
         TaskLabel label = named.hasSource() && plan.editedCount() > 0
-                ? new TaskLabel(named.activity(), page.text("tasks.edited", named.subject(), plan.editedCount()))
+                ? new TaskLabel(
+                        named.activity(),
+                        page.text("tasks.edited", named.subject(), plan.editedCount()),
+                        named.file(),
+                        named.destination())
                 : named;
         page.safeguard()
                 .beforeWriting(
@@ -240,7 +244,6 @@ public final class OperationCommands implements TreeDrops {
         JournaledKeys keys = access.asOneEntry(label);
         boolean isStarted = tasks.start(
                 label,
-                keys.entryNumber(),
                 monitor -> work.apply(keys.withRetries(monitor::isCancelled)).run(monitor),
                 report -> ChangeResult.of(report, keys.written()),
                 report -> {
@@ -477,7 +480,16 @@ public final class OperationCommands implements TreeDrops {
                         + request.sources().getFirst()
                         + (request.isDestinationFullPath() ? " \u2192 " : ", \u2026 \u2192 ")
                         + request.clusters().map(both -> both.target() + " ").orElse("")
-                        + destination);
+                        + destination,
+                request.activity() == Activity.FILES
+                        ? context.texts()
+                                .abridge(
+                                        request.sources().stream()
+                                                .map(TreePath::name)
+                                                .toList(),
+                                        3)
+                        : "",
+                Optional.of(destination.key()));
         if (request.activity() == Activity.MOVE) {
             changes.noteMove(request.sources(), target);
         }

@@ -103,8 +103,9 @@ public record TtlCommands(Page page, OperationCommands operations) {
     }
 
     private void run(List<TreePath> paths, ShownRevisions shown, Change change, Notice notice) {
+        Activity activity = change instanceof Change.Remove ? Activity.REMOVE_TTL : Activity.TTL;
         TaskLabel label =
-                new TaskLabel(Activity.TTL, KeyScope.names(paths, page.context().texts()));
+                new TaskLabel(activity, KeyScope.names(paths, page.context().texts()));
         Function<KeyAccess, Job> work = keys -> new TtlRun(
                 keys,
                 paths,

@@ -2,12 +2,16 @@ package io.e3fx.app.session.changes;
 
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.task.TaskLabel;
+import java.util.stream.Stream;
 
 /** What the user has done. The names are stored, so they must not change. */
 public enum ChangeKind {
     WRITE,
     REPLACE,
+    /** A change of a TTL in a log of format 1. */
     TTL,
+    SET_TTL,
+    REMOVE_TTL,
     DELETE,
     MOVE,
     COPY,
@@ -43,6 +47,14 @@ public enum ChangeKind {
     DISARM,
     OTHER;
 
+    /** Returns {@link #OTHER} for a kind that only a later release knows. */
+    static ChangeKind named(String name) {
+        return Stream.of(values())
+                .filter(kind -> kind.name().equals(name))
+                .findFirst()
+                .orElse(OTHER);
+    }
+
     public static ChangeKind of(TaskLabel.Activity activity) {
         return switch (activity) {
             case WRITE -> WRITE;
@@ -53,7 +65,8 @@ public enum ChangeKind {
             case COMPARE -> COMPARE;
             case DELETE -> DELETE;
             case FILES -> IMPORT;
-            case TTL -> TTL;
+            case TTL -> SET_TTL;
+            case REMOVE_TTL -> REMOVE_TTL;
             case RESTORE -> RESTORE;
             case UNDO -> UNDO;
             case REDO -> REDO;
@@ -63,7 +76,7 @@ public enum ChangeKind {
     public static ChangeKind of(Write write) {
         return switch (write) {
             case Write.Put _, Write.Extension _ -> WRITE;
-            case Write.SetTtl _ -> TTL;
+            case Write.SetTtl _ -> SET_TTL;
             case Write.Delete _, Write.DeletePrefix _ -> DELETE;
         };
     }

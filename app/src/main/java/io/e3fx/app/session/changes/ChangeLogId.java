@@ -12,16 +12,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies the log of a connection. Immutable.
  *
+ * @param name that of its file, without the extension
  * @param formerNames the files in which release 1.9.0 has stored this log; {@code equals} ignores them
  */
-public record ChangeLogId(String fileName, List<String> formerNames) {
+public record ChangeLogId(String name, List<String> formerNames) {
 
     static final String UNSAVED = "address-";
 
     private static final int DIGEST_BYTES = 12;
 
-    ChangeLogId(String fileName) {
-        this(fileName, List.of());
+    ChangeLogId(String name) {
+        this(name, List.of());
+    }
+
+    public String fileName() {
+        return name + ChangeLogFile.EXTENSION;
     }
 
     public static ChangeLogId ofSaved(String name) {
@@ -36,17 +41,15 @@ public record ChangeLogId(String fileName, List<String> formerNames) {
     /** One address may lead to several clusters in turn, and separate clusters may have one ID. */
     private static ChangeLogId ofUnsaved(ConnectionSettings access) {
         return new ChangeLogId(
-                fileName(access, address -> address.spelledAs("127.0.0.1")),
-                List.of(
-                        fileName(access, address -> address),
-                        fileName(access, address -> address.spelledAs("localhost"))));
+                name(access, address -> address.spelledAs("127.0.0.1")),
+                List.of(name(access, address -> address), name(access, address -> address.spelledAs("localhost"))));
     }
 
-    private static String fileName(ConnectionSettings access, UnaryOperator<Address> spelling) {
+    private static String name(ConnectionSettings access, UnaryOperator<Address> spelling) {
         List<Address> addresses =
                 access.storageKeys().stream().map(spelling).sorted().toList();
         return of(UNSAVED, access.expectedId().orElse("") + " " + Address.join(addresses))
-                .fileName();
+                .name();
     }
 
     public static ChangeLogId ofLocal(String localId) {
@@ -56,16 +59,16 @@ public record ChangeLogId(String fileName, List<String> formerNames) {
     /** A name may be no valid file name, or differ from another only in case. */
     private static ChangeLogId of(String prefix, String name) {
         byte[] digest = Digests.sha256().digest(name.getBytes(StandardCharsets.UTF_8));
-        return new ChangeLogId(prefix + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES) + ".tsv");
+        return new ChangeLogId(prefix + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES));
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof ChangeLogId id && fileName.equals(id.fileName);
+        return other instanceof ChangeLogId id && name.equals(id.name);
     }
 
     @Override
     public int hashCode() {
-        return fileName.hashCode();
+        return name.hashCode();
     }
 }

@@ -1,6 +1,9 @@
 package io.e3fx.app.session.changes;
 
 import io.e3fx.client.transport.Defects;
+import io.e3fx.keyspace.task.ChangeId;
+import io.e3fx.keyspace.task.KeyWrite;
+import io.e3fx.keyspace.task.WrittenKeys;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -10,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,11 +22,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The logs of all connections. No method blocks or fails: the files are used in the background, in the order of the
@@ -46,9 +52,17 @@ public final class ChangeLogs {
         CORRUPT
     }
 
-    /** A log's lines, oldest first. */
-    public record Content(List<LoggedChange> changes, Optional<Problem> problem) {}
+    /**
+     * A log's changes, oldest first.
+     *
+     * @param running those that have begun in this process, and not ended
+     */
+    public record Content(List<ChangeRecord> changes, Set<ChangeId> running, Optional<Problem> problem) {}
 
+    /** One beginning of a change. A task that is continued begins again, and only its latest pass counts. */
+    private record Pass(ChangeId change, CountDownLatch stored) {}
+
+    private final KeyLists keyLists;
     private final Path folder;
     private final Executor executor;
     private final Queue<Runnable> steps = new ConcurrentLinkedQueue<>();
@@ -57,50 +71,89 @@ public final class ChangeLogs {
     private final Set<String> adopted = ConcurrentHashMap.newKeySet();
 
     // Only the steps use these.
-    private final Map<ChangeLogId, List<LoggedChange>> unsaved = new HashMap<>();
-    private final Map<Object, ChangeLogId> running = new HashMap<>();
+    private final Map<ChangeLogId, List<ChangeRecord>> unsaved = new HashMap<>();
+    private final Map<Pass, ChangeLogId> running = new HashMap<>();
 
     /** Uses this folder, which need not exist. */
     public ChangeLogs(Path folder, Executor executor) {
         this.folder = folder;
+        keyLists = new KeyLists(folder.resolve("keys"), KeyLists.MAX_BYTES);
         this.executor = executor;
     }
 
     /**
-     * Announces a change, and returns what takes its line. The line follows a log that is moved or deleted meanwhile.
+     * Stores the begun record of a change. Its completion follows a log that is moved or deleted meanwhile.
      *
+     * @param complete returns the record with its result; called on the thread that passes the result
      * @param notSaved runs if the file has become unwritable
      */
-    public Consumer<LoggedChange> begin(ChangeLogId id, Runnable notSaved) {
-        Object change = new Object();
-        submit(() -> running.put(change, id));
-        return line ->
-                submit(() -> Optional.ofNullable(running.remove(change)).ifPresent(now -> append(now, line, notSaved)));
+    public OpenChange begin(
+            ChangeLogId id, ChangeRecord begun, Function<ChangeResult, ChangeRecord> complete, Runnable notSaved) {
+        Pass pass = new Pass(begun.id(), new CountDownLatch(1));
+        submit(() -> {
+            running.keySet().removeIf(earlier -> earlier.change().equals(begun.id()));
+            running.put(pass, id);
+            append(id, begun, notSaved);
+            pass.stored().countDown();
+        });
+        return new OpenChange(pass.stored(), result -> {
+            ChangeRecord completed = complete.apply(result);
+            submit(() -> end(pass, completed, result.keys().writes(), notSaved));
+        });
     }
 
-    private void append(ChangeLogId id, LoggedChange line, Runnable notSaved) {
-        List<LoggedChange> lines = unsaved.computeIfAbsent(id, _ -> new ArrayList<>());
+    private void end(Pass pass, ChangeRecord change, List<KeyWrite> writes, Runnable notSaved) {
+        ChangeLogId id = running.remove(pass);
+        if (id == null) {
+            return;
+        }
+        append(id, change, notSaved);
+        if (writes.size() > change.keys().writes().size()) {
+            try {
+                keyLists.write(change.id(), writes);
+            } catch (IOException failure) {
+                log("list", failure);
+            }
+        }
+        changed(id);
+    }
+
+    private void append(ChangeLogId id, ChangeRecord line, Runnable notSaved) {
+        List<ChangeRecord> lines = unsaved.computeIfAbsent(id, _ -> new ArrayList<>());
+        boolean wasSaved = lines.isEmpty();
+        lines.removeIf(begun -> begun.id().equals(line.id()));
         lines.add(line);
         try {
             file(id).append(lines);
             unsaved.remove(id);
         } catch (IOException failure) {
-            if (lines.size() == 1) {
+            if (wasSaved) {
                 log("append", failure);
                 notSaved.run();
             } else if (lines.size() > MAX_UNSAVED) {
                 lines.removeFirst();
             }
         }
-        changed(id);
+    }
+
+    /** Reads all keys of a change, with their writes if the log has those. */
+    public void readKeys(ChangeRecord change, Consumer<WrittenKeys> done) {
+        submit(() -> done.accept(keyLists.read(change)));
     }
 
     public void read(ChangeLogId id, Consumer<Content> done) {
         adoptFormerFiles(id);
-        submit(() -> done.accept(read(id)));
+        submit(() -> {
+            try {
+                file(id).migrate();
+            } catch (IOException failure) {
+                log("migrate", failure);
+            }
+            done.accept(read(id));
+        });
     }
 
-    /** Tries each file only once, because one that cannot be deleted would add its lines again. */
+    /** Tries each file only once. */
     private void adoptFormerFiles(ChangeLogId id) {
         for (String name : id.formerNames()) {
             if (adopted.add(name)) {
@@ -110,19 +163,19 @@ public final class ChangeLogs {
     }
 
     private Content read(ChangeLogId id) {
-        List<LoggedChange> waiting = List.copyOf(unsaved.getOrDefault(id, List.of()));
+        List<ChangeRecord> waiting = List.copyOf(unsaved.getOrDefault(id, List.of()));
+        Set<ChangeId> open = running.keySet().stream().map(Pass::change).collect(Collectors.toSet());
         try {
             ChangeLogFile.Content stored = file(id).read();
-            List<LoggedChange> all =
-                    Stream.concat(stored.changes().stream(), waiting.stream()).toList();
+            List<ChangeRecord> all = ChangeLogFile.latest(stored.changes(), waiting);
             if (!waiting.isEmpty()) {
-                return new Content(all, Optional.of(Problem.NOT_SAVED));
+                return new Content(all, open, Optional.of(Problem.NOT_SAVED));
             }
-            return new Content(all, stored.corruptCount() > 0 ? Optional.of(Problem.CORRUPT) : Optional.empty());
+            return new Content(all, open, stored.corruptCount() > 0 ? Optional.of(Problem.CORRUPT) : Optional.empty());
         } catch (ChangeLogFile.NewerFormatException _) {
-            return new Content(waiting, Optional.of(Problem.NEWER_FORMAT));
+            return new Content(waiting, open, Optional.of(Problem.NEWER_FORMAT));
         } catch (IOException _) {
-            return new Content(waiting, Optional.of(Problem.NOT_READ));
+            return new Content(waiting, open, Optional.of(Problem.NOT_READ));
         }
     }
 
@@ -139,22 +192,22 @@ public final class ChangeLogs {
                             unsaved.computeIfAbsent(to, _ -> new ArrayList<>()).addAll(lines));
             try {
                 merge(file(from).read().changes(), to);
-                Files.deleteIfExists(file(from).path());
+                file(from).delete();
             } catch (IOException failure) {
                 log("move", failure);
             }
         });
     }
 
-    /** Deletes a log. The result restores its lines into the given log. */
+    /** Deletes a log. Its lists of keys stay until the next {@link #sweep}. The result restores its lines into the given log. */
     public Consumer<ChangeLogId> delete(ChangeLogId id) {
-        List<LoggedChange> deleted = new ArrayList<>();
+        List<ChangeRecord> deleted = new ArrayList<>();
         submit(() -> {
             deleted.addAll(read(id).changes());
             running.values().removeIf(id::equals);
             unsaved.remove(id);
             try {
-                Files.deleteIfExists(file(id).path());
+                file(id).delete();
             } catch (IOException failure) {
                 log("delete", failure);
             }
@@ -169,28 +222,50 @@ public final class ChangeLogs {
         });
     }
 
-    private void merge(List<LoggedChange> lines, ChangeLogId to) throws IOException {
+    private void merge(List<ChangeRecord> lines, ChangeLogId to) throws IOException {
         if (!lines.isEmpty()) {
             file(to).merge(lines);
             changed(to);
         }
     }
 
-    /** Deletes the expired logs of connections that are not saved. */
+    /** Deletes the expired logs of connections that are not saved, and the lists of keys that no log needs. */
     public void sweep(Instant now) {
         submit(() -> {
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, ChangeLogId.UNSAVED + "*.tsv")) {
-                for (Path file : files) {
+            try {
+                for (Path file : logFiles(ChangeLogId.UNSAVED + "*.{jsonl,tsv}")) {
                     if (Files.getLastModifiedTime(file).toInstant().isBefore(now.minus(MAX_UNUSED))) {
                         Files.delete(file);
                     }
                 }
+                sweepKeyLists();
             } catch (NoSuchFileException _) {
                 // Nothing has been logged yet.
             } catch (IOException failure) {
                 log("sweep", failure);
             }
         });
+    }
+
+    private void sweepKeyLists() throws IOException {
+        List<Path> lists = keyLists.files();
+        if (lists.isEmpty()) {
+            return;
+        }
+        Set<ChangeId> logged = new HashSet<>();
+        for (Path file : logFiles("*" + ChangeLogFile.EXTENSION)) {
+            String name = String.valueOf(file.getFileName()).replace(ChangeLogFile.EXTENSION, "");
+            new ChangeLogFile(folder, name).read().changes().forEach(change -> logged.add(change.id()));
+        }
+        keyLists.retain(lists, logged);
+    }
+
+    private List<Path> logFiles(String glob) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, glob)) {
+            files.forEach(found::add);
+        }
+        return found;
     }
 
     /** Reports each log that has changed, until the result is run. */
@@ -204,7 +279,7 @@ public final class ChangeLogs {
     }
 
     private ChangeLogFile file(ChangeLogId id) {
-        return new ChangeLogFile(folder.resolve(id.fileName()));
+        return new ChangeLogFile(folder, id.name());
     }
 
     private static void log(String operation, IOException failure) {

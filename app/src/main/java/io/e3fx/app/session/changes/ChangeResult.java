@@ -3,6 +3,9 @@ package io.e3fx.app.session.changes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.KeyWrite;
+import io.e3fx.keyspace.task.LeftKeys;
+import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.task.WrittenKeys;
 import java.util.List;
@@ -15,9 +18,15 @@ import java.util.Set;
  *
  * @param keyCount the number of changed keys, of which a moved one counts once; 0 if they were not counted
  * @param subject what the cluster has received apart from keys; replaces the subject of the {@link ChangeIntent}
- * @param task the number of the task that has made the change; 0 if there was none
+ * @param isKeyInSubject whether that subject names the only changed key
  */
-public record ChangeResult(Outcome outcome, int keyCount, WrittenKeys keys, Optional<String> subject, long task) {
+public record ChangeResult(
+        Outcome outcome,
+        int keyCount,
+        LeftKeys left,
+        WrittenKeys keys,
+        Optional<String> subject,
+        boolean isKeyInSubject) {
 
     /** The names are stored, so they must not change. */
     public enum Outcome {
@@ -37,7 +46,7 @@ public record ChangeResult(Outcome outcome, int keyCount, WrittenKeys keys, Opti
     }
 
     public static ChangeResult of(Outcome outcome, WrittenKeys keys) {
-        return new ChangeResult(outcome, keys.count(), keys, Optional.empty(), 0);
+        return new ChangeResult(outcome, keys.count(), LeftKeys.NONE, keys, Optional.empty(), false);
     }
 
     public static ChangeResult of(EtcdException failure) {
@@ -46,11 +55,7 @@ public record ChangeResult(Outcome outcome, int keyCount, WrittenKeys keys, Opti
 
     public static ChangeResult of(WriteOutcome outcome) {
         return switch (outcome) {
-            case WriteOutcome.Applied(var event) ->
-                of(
-                        Outcome.APPLIED,
-                        WrittenKeys.NONE.plus(
-                                event.node().modRevision(), List.of(event.node().key())));
+            case WriteOutcome.Applied(var event) -> of(Outcome.APPLIED, WrittenKeys.of(List.of(KeyWrite.of(event))));
             case WriteOutcome.Conflict _ -> of(Outcome.UNCHANGED);
             case WriteOutcome.Rejected _ -> of(Outcome.FAILED);
             case WriteOutcome.Unknown _ -> of(Outcome.UNKNOWN);
@@ -65,7 +70,7 @@ public record ChangeResult(Outcome outcome, int keyCount, WrittenKeys keys, Opti
                         .contains(count.getKey()))
                 .mapToInt(Map.Entry::getValue)
                 .sum();
-        return new ChangeResult(outcome(report), keyCount, keys, Optional.empty(), 0);
+        return new ChangeResult(outcome(report), keyCount, report.left(), keys, Optional.empty(), false);
     }
 
     public static Outcome outcome(TaskReport report) {
@@ -80,11 +85,22 @@ public record ChangeResult(Outcome outcome, int keyCount, WrittenKeys keys, Opti
 
     /** Returns this result with the names of what was changed. They never include a value or a password. */
     public ChangeResult naming(String names) {
-        return new ChangeResult(outcome, keyCount, keys, Optional.of(names), task);
+        return new ChangeResult(outcome, keyCount, left, keys, Optional.of(names), false);
     }
 
-    public ChangeResult ofTask(long number) {
-        return new ChangeResult(outcome, keyCount, keys, subject, number);
+    /** Returns this result of a task with what its keys do not tell: their source, or what was meant to be changed. */
+    public ChangeResult labeled(TaskLabel label) {
+        if (!label.file().isEmpty()) {
+            return naming(keys.count() == 0 ? label.file() + " → " + label.subject() : label.file());
+        }
+        // An undo or redo of a move has both ends of each key.
+        boolean hasSource = label.hasSource() || keys.count() > keyCount;
+        if (!hasSource && outcome == Outcome.APPLIED) {
+            return this;
+        }
+        boolean isOnlyKey = keyCount == 1
+                && label.destination().filter(keys.named()::contains).isPresent();
+        return new ChangeResult(outcome, keyCount, left, keys, Optional.of(label.subject()), isOnlyKey);
     }
 
     public static ChangeResult applied(String names) {

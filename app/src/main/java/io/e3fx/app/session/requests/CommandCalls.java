@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.Reply;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.v3.range.PageSize;
@@ -49,11 +50,18 @@ public record CommandCalls(V3Calls calls) {
 
     private static final long MAX_RANGE_BYTES = 2 * MAX_LOADED_BYTES;
 
+    /** Returns the keys that a revoke of the lease would delete if it were sent now. */
+    List<Key> attachedKeys(long lease) throws EtcdException, InterruptedException {
+        var request = LeaseTimeToLiveRequest.newBuilder().setID(lease).setKeys(true);
+        return calls.call(V3Method.TIME_TO_LIVE, request.build()).value().getKeysList().stream()
+                .map(key -> new Key(Bytes.of(key.toByteArray())))
+                .toList();
+    }
+
     /** Returns an upper bound on the number of keys that the request would delete if it were sent now. */
     public long countDeleted(Message request) throws EtcdException, InterruptedException {
         if (request instanceof LeaseRevokeRequest revoke) {
-            var keys = LeaseTimeToLiveRequest.newBuilder().setID(revoke.getID()).setKeys(true);
-            return calls.call(V3Method.TIME_TO_LIVE, keys.build()).value().getKeysCount();
+            return attachedKeys(revoke.getID()).size();
         }
         long count = 0;
         for (Message operation : GatewayCall.operations(request)) {

@@ -2,6 +2,7 @@ package io.e3fx.app.session.requests;
 
 import com.google.protobuf.Message;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.Reply;
 import io.e3fx.client.http.RawReply;
 import io.e3fx.client.v3.rpc.GatewayCall;
@@ -10,7 +11,10 @@ import io.e3fx.keyspace.request.ApiRequest;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.keyspace.undo.JournaledKeys;
+import io.e3fx.messages.LeaseRevokeRequest;
+import io.e3fx.messages.LeaseRevokeResponse;
 import io.e3fx.messages.MessageJson;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -64,6 +68,21 @@ public record RequestSender(RawRequests http, Optional<CommandCalls> calls, Kube
             throws EtcdException, InterruptedException {
         GatewayCall call = new GatewayCall(method, request);
         guard.check(new ApiRequest.V3(call));
-        return keys.run(call, () -> calls.orElseThrow().send(call.isRead() ? method.asRead() : method, request));
+        List<Key> attached = request instanceof LeaseRevokeRequest revoke ? attachedKeys(revoke) : List.of();
+        Reply<A> reply =
+                keys.run(call, () -> calls.orElseThrow().send(call.isRead() ? method.asRead() : method, request));
+        if (reply.value() instanceof LeaseRevokeResponse revoked) {
+            keys.deletedWithLease(attached, revoked.getHeader().getRevision());
+        }
+        return reply;
+    }
+
+    /** The response to a revoke does not name its keys. They are only for the log, so a failure does not stop it. */
+    private List<Key> attachedKeys(LeaseRevokeRequest revoke) throws InterruptedException {
+        try {
+            return calls.orElseThrow().attachedKeys(revoke.getID());
+        } catch (EtcdException _) {
+            return List.of();
+        }
     }
 }

@@ -13,6 +13,7 @@ import io.e3fx.app.keys.tree.TreeSelection;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands;
+import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.WritePermissions;
@@ -64,6 +65,10 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         if (hasDirectories()) {
             table.on(AppCommand.NEW_DIRECTORY, () -> newDirectory(cluster.selectedDirectory()));
         }
+    }
+
+    void travel(Link.TimeTravel link) {
+        history.ifPresent(commands -> commands.travelTo(link.directory(), link.revision()));
     }
 
     @Override

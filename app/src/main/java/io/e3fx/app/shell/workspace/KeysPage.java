@@ -156,6 +156,10 @@ final class KeysPage implements AutoCloseable {
     TypeAhead register(PagesHost host) {
         connectSearch(host);
         keyCommands.register(commands, frame, center::focusValue);
+        panes.onLink(Link.TimeTravel.class, link -> {
+            panes.showKeys();
+            keyCommands.travel(link);
+        });
         center.register(commands, panes.banners());
         cluster.editor().setListener(new SaveFeedback(page, center::focusValue));
         ValueCommands.register(commands, center.editor(), page.context().choices());

@@ -9,7 +9,9 @@ import io.e3fx.app.session.changes.ChangeResult.Outcome;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.EventType;
 import io.e3fx.client.lease.Lease;
+import io.e3fx.keyspace.task.KeyWrite;
 import io.e3fx.keyspace.task.WrittenKeys;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +30,8 @@ class RevokeReportTest {
         assertThat(result.outcome()).isEqualTo(Outcome.PARTIAL);
         assertThat(result.subject())
                 .contains("Not revoked: 0000000000000003. Revoked: 0000000000000001, 0000000000000002");
-        assertThat(result.keys()).isEqualTo(WrittenKeys.NONE.plus(12, List.of(Key.of("/pay/a"))));
+        assertThat(result.keys())
+                .isEqualTo(WrittenKeys.of(List.of(KeyWrite.of(Key.of("/pay/a"), EventType.DELETE, 12))));
     }
 
     @Test
@@ -36,7 +39,7 @@ class RevokeReportTest {
         ChangeResult result = result(ended(1, State.REVOKED, 0, "/a"), ended(2, State.REVOKED, 12, "/b"));
 
         assertThat(result.keyCount()).isEqualTo(2);
-        assertThat(result.keys().firstRevision()).isZero();
+        assertThat(result.keys().firstRevision()).isEmpty();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.e3fx.app.session.maintenance.FakeMaintenance.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.cluster.maintenance.MaintenanceViewModel.Action;
+import io.e3fx.app.session.changes.OpenChange;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.session.maintenance.ClusterMaintenance;
 import io.e3fx.app.session.maintenance.FakeMaintenance;
@@ -135,7 +136,8 @@ class MaintenanceViewModelTest {
         Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Platform::runLater));
         background
                 .gate()
-                .setLog((_, subject) -> result -> lines.add(result.subject().orElse(subject) + " " + result.outcome()));
+                .setLog((_, _, subject) -> OpenChange.unstored(
+                        result -> lines.add(result.subject().orElse(subject) + " " + result.outcome())));
         robot.interact(() -> {
             model = new MaintenanceViewModel(
                     new ClusterMaintenance(members, members),

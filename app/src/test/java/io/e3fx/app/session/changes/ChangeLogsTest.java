@@ -1,14 +1,22 @@
 package io.e3fx.app.session.changes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.e3fx.app.session.changes.ChangeResult.Outcome;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.EventType;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.files.Folders;
+import io.e3fx.keyspace.task.ChangeId;
+import io.e3fx.keyspace.task.KeyWrite;
+import io.e3fx.keyspace.task.LeftKeys;
 import io.e3fx.keyspace.task.WrittenKeys;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -17,14 +25,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ChangeLogsTest {
 
@@ -44,73 +53,192 @@ class ChangeLogsTest {
     }
 
     @Test
-    void readsAndWritesFormat1() throws IOException {
-        add(SHOP, "/键\t\n");
+    void storesAChangeWhenItBeginsAndAgainWhenItEnds() throws IOException {
+        ChangeRecord begun = begun("/键\t");
+        OpenChange change = begin(SHOP, begun);
+        assertThat(readAfterRestart()).containsExactly(begun);
+        assertThat(begun.outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(read(SHOP).running()).containsExactly(begun.id());
 
-        assertThat(Files.readString(file))
-                .isEqualTo("e3fx changes 1\n2027-01-04T09:00:00Z\troot\tV3\tDELETE\t/键\\u0009\\u000a\t2\t7\tAPPLIED");
-        assertThat(read(SHOP)).isEqualTo(new ChangeLogs.Content(List.of(line("/键\t\n")), Optional.empty()));
+        Key binary = new Key(Bytes.of("/键/").concat(Bytes.of(new byte[] {-1, '"'})));
+        WrittenKeys keys = WrittenKeys.of(List.of(
+                new KeyWrite(Key.of("/键/a"), EventType.PUT, OptionalLong.of(5), OptionalLong.of(3)),
+                KeyWrite.of(binary, EventType.DELETE, 7)));
+        var result = new ChangeResult(Outcome.PARTIAL, 2, new LeftKeys(3, 0, 1), keys, Optional.of("a.json"), false);
+        change.accept(result);
+
+        assertThat(Files.readAllLines(file))
+                .hasSize(3)
+                .startsWith("{\"format\":\"e3fx changes\",\"version\":2}")
+                .endsWith("""
+                        {"id":"%s","at":"2027-01-04T09:00:00Z","user":"root","api":"V3","kind":"DELETE",\
+                        "subject":"a.json","outcome":"PARTIAL","changed":2,"kept":3,"failed":1,"cluster":"c1",\
+                        "firstRevision":5,"lastRevision":7,"keys":{"count":2,"directory":"/键/","types":["PUT","DELETE"],\
+                        "writes":[{"key":"/键/a","type":"PUT","revision":5,"version":3},\
+                        {"key":"\\"/键/\\\\xff\\\\\\"\\"","type":"DELETE","revision":7}]}}""".formatted(begun.id()));
+        assertThat(readAfterRestart()).containsExactly(completed(begun, result));
+        assertThat(read(SHOP).running()).isEmpty();
     }
 
     @Test
-    void storesWrittenKeysInTheSubjectOfFormat1() throws IOException {
-        Key binary = new Key(Bytes.of("/键/").concat(Bytes.of(new byte[] {-1, '\t', '"', ';', ' '})));
-        LoggedChange line =
-                written(WrittenKeys.NONE.plus(5, List.of(Key.of("/键/a"))).plus(7, List.of(binary)));
-        logs.begin(SHOP, () -> {}).accept(line);
+    void continuedTaskStaysOneChangeWhoseLatestPassCounts() {
+        ChangeRecord begun = begun("/a");
+        OpenChange settlement = begin(SHOP, begun);
+        OpenChange continuation = begin(
+                SHOP, ChangeRecord.begun(begun.id(), NOW.plusSeconds(60), "", ApiVersion.V3, ChangeKind.DELETE, "/a"));
+        settlement.accept(ChangeResult.of(Outcome.PARTIAL));
+        continuation.accept(ChangeResult.of(Outcome.APPLIED));
 
-        assertThat(Files.readAllLines(file))
-                .containsExactly(
-                        "e3fx changes 1",
-                        "2027-01-04T09:00:00Z\t\tV3\tCOPY\tc1 from 5, 2 in \"/键/\": \"a\" \"\\xff\\t\\\"; \"; from staging\t2\t7\tAPPLIED");
-        assertThat(read(SHOP).changes()).containsExactly(line);
-        assertThat(line.keys().named()).containsExactly(Key.of("/键/a"), binary);
+        assertThat(readAfterRestart())
+                .extracting(ChangeRecord::at, ChangeRecord::outcome)
+                .containsExactly(tuple(NOW, Outcome.APPLIED));
+    }
+
+    @Test
+    void logThatHangsDoesNotBlockAWrite() throws InterruptedException {
+        List<Runnable> hanging = new ArrayList<>();
+        logs = new ChangeLogs(folder, hanging::add);
+
+        begin(SHOP, begun("/a")).awaitBegun();
+
+        assertThat(hanging).hasSize(1);
+        assertThat(file).doesNotExist();
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 40, 2000})
-    void namesAsManyKeysAsFitAndKeepsTheirDirectoryAndCount(int nameLength) throws IOException {
-        String start = "/shop/" + "d".repeat(nameLength) + "/item";
-        List<Key> keys =
-                IntStream.range(0, 500).mapToObj(i -> Key.of(start + i)).toList();
-        LoggedChange line = written(WrittenKeys.NONE.plus(7, keys));
-        logs.begin(SHOP, () -> {}).accept(line);
+    @CsvSource({"10, 1", "11, 1", "2, 3000", "100000, 1"})
+    void keepsEveryWriteAndAShortLine(int count, int nameLength) throws IOException {
+        List<KeyWrite> writes = deletes(count, nameLength);
+        begin(SHOP, begun("/jobs")).accept(ChangeResult.of(Outcome.APPLIED, WrittenKeys.of(writes)));
+        logs.sweep(NOW);
 
-        assertThat(read(SHOP).changes()).containsExactly(line);
-        assertThat(Files.readString(file).split("\t")[4]).hasSizeLessThanOrEqualTo(LoggedChange.MAX_TEXT_LENGTH);
-        assertThat(line.keys().count()).isEqualTo(500);
-        assertThat(line.keys().prefix().text()).isEqualTo(nameLength > 40 ? "/shop/" : start.replace("item", ""));
-        assertThat(line.keys().named()).isSubsetOf(keys).hasSizeBetween(nameLength > 40 ? 0 : 80, 120);
+        assertThat(Files.size(file)).isLessThan(2000);
+        assertThat(keysOfOnlyChange().writes()).isEqualTo(writes);
     }
 
     @Test
-    void unknownFirstRevisionStaysUnknown() {
-        WrittenKeys keys = WrittenKeys.NONE.plus(0, List.of(Key.of("/a"))).plus(7, List.of(Key.of("/b")));
+    void listThatIsCutOffIsNotTakenForAllKeys() throws IOException {
+        begin(SHOP, begun("/jobs")).accept(ChangeResult.of(Outcome.APPLIED, WrittenKeys.of(deletes(50, 1))));
+        Path list = Folders.children(folder.resolve("keys")).getFirst();
+        Files.write(list, Files.readAllLines(list).subList(0, 49));
 
-        assertThat(written(keys).keys().firstRevision()).isZero();
+        assertThat(keysOfOnlyChange().writes()).isEmpty();
+        assertThat(keysOfOnlyChange().count()).isEqualTo(50);
     }
 
-    private static LoggedChange written(WrittenKeys keys) {
-        ConnectionSettings access =
-                ConnectionSettings.of(Endpoint.parseList("http://127.0.0.1:1")).with(ApiVersion.V3);
-        ChangeResult result =
-                ChangeResult.of(ChangeResult.Outcome.APPLIED, keys).naming("from staging");
-        return LoggedChange.of(NOW, access, "c1", ChangeKind.COPY, "/attempted", result);
+    @Test
+    void listsOfADeletedLogGoAtTheNextStart() {
+        begin(SHOP, begun("/jobs")).accept(ChangeResult.of(Outcome.APPLIED, WrittenKeys.of(deletes(50, 1))));
+        var _ = logs.delete(SHOP);
+        logs.sweep(NOW);
+
+        assertThat(folder.resolve("keys")).isEmptyDirectory();
+    }
+
+    @Test
+    void listsKeepTheNewestWithinTheirBound() throws IOException {
+        KeyLists lists = new KeyLists(folder, 1);
+        ChangeId newest = ChangeId.random();
+        lists.write(ChangeId.random(), deletes(50, 1));
+        lists.write(newest, deletes(50, 1));
+
+        assertThat(lists.files()).singleElement().asString().contains(newest.toString());
+    }
+
+    private static List<KeyWrite> deletes(int count, int nameLength) {
+        return IntStream.range(0, count)
+                .mapToObj(
+                        i -> KeyWrite.of(Key.of("/jobs/" + "j".repeat(nameLength) + i), EventType.DELETE, 2 + i / 128))
+                .toList();
+    }
+
+    private WrittenKeys keysOfOnlyChange() {
+        List<WrittenKeys> found = new ArrayList<>();
+        logs.readKeys(readAfterRestart().getFirst(), found::add);
+        return found.getFirst();
+    }
+
+    @Test
+    void migratesALogOfRelease1100Once() throws IOException {
+        Path former = installFormat1("/changes-1.10.0.tsv");
+        List<ChangeRecord> migrated = read(SHOP).changes();
+
+        assertThat(former).doesNotExist();
+        assertThat(migrated)
+                .extracting(
+                        ChangeRecord::kind, ChangeRecord::subject, ChangeRecord::isKeyInSubject, ChangeRecord::keyCount)
+                .containsExactly(
+                        tuple(ChangeKind.WRITE, "", false, 1),
+                        tuple(ChangeKind.MOVE, "/limit → /max", true, 1),
+                        tuple(ChangeKind.DELETE, "", false, 1),
+                        tuple(ChangeKind.DELETE, "", false, 300),
+                        tuple(ChangeKind.UNDO, "", false, 300));
+        assertThat(migrated).allMatch(change -> change.clusterId().equals(Optional.of("d372c7c3f031d79b")));
+        assertThat(migrated.get(2).keys())
+                .isEqualTo(new WrittenKeys(
+                        List.of(Key.of("/motd")),
+                        1,
+                        Bytes.of("/"),
+                        Set.of(EventType.DELETE),
+                        OptionalLong.of(10),
+                        OptionalLong.of(10),
+                        List.of()));
+        assertThat(migrated.get(3).keys().named())
+                .startsWith(Key.of("/jobs/000"))
+                .hasSizeGreaterThan(100);
+        assertThat(readAfterRestart()).isEqualTo(migrated);
+
+        // As after a crash before the old file was deleted.
+        installFormat1("/changes-1.10.0.tsv");
+        assertThat(read(SHOP)).isEqualTo(new ChangeLogs.Content(migrated, Set.of(), Optional.empty()));
+    }
+
+    @Test
+    void migratesALogOfRelease190BeforeItAddsAChange() throws IOException {
+        Path former = installFormat1("/changes-1.9.0.tsv");
+        add(SHOP, "/new");
+
+        assertThat(former).doesNotExist();
+        assertThat(readAfterRestart())
+                .extracting(
+                        ChangeRecord::subject,
+                        ChangeRecord::keyCount,
+                        change -> change.keys().lastRevision())
+                .containsExactlyInAnyOrder(
+                        tuple("/", 2, OptionalLong.of(4)),
+                        tuple("6603a2e22a711805", 1, OptionalLong.empty()),
+                        tuple("/new", 0, OptionalLong.empty()));
+    }
+
+    @Test
+    void logThatCannotBeMigratedIsShownAndStays() throws IOException {
+        Path former = installFormat1("/changes-1.10.0.tsv");
+        Files.createDirectories(folder.resolve(SHOP.fileName() + ".tmp").resolve("in the way"));
+
+        assertThat(read(SHOP).changes()).hasSize(5);
+        assertThat(former).exists();
+    }
+
+    private Path installFormat1(String resource) throws IOException {
+        Path former = Files.createDirectories(folder).resolve(SHOP.name() + ".tsv");
+        try (InputStream recorded = getClass().getResourceAsStream(resource)) {
+            return Files.write(former, recorded.readAllBytes());
+        }
     }
 
     @Test
     void keepsTheNewestLinesWithinItsBound() throws IOException {
-        for (int i = 0; i < 1100; i++) {
-            add(SHOP, i + "x".repeat(2 * LoggedChange.MAX_TEXT_LENGTH));
+        for (int i = 0; i < 700; i++) {
+            add(SHOP, i + "键".repeat(2 * ChangeRecord.MAX_TEXT_LENGTH));
             assertThat(Files.size(file)).isLessThanOrEqualTo(ChangeLogFile.MAX_BYTES);
         }
-
+        assertThat(Files.size(file)).isLessThan(ChangeLogFile.MAX_BYTES * 3 / 4);
         assertThat(subjects(SHOP))
-                .hasSizeBetween(500, 1000)
+                .hasSizeBetween(600, 699)
                 .last()
                 .asString()
-                .startsWith("1099x")
-                .hasSize(LoggedChange.MAX_TEXT_LENGTH);
+                .startsWith("699键")
+                .hasSize(ChangeRecord.MAX_TEXT_LENGTH);
     }
 
     @Test
@@ -141,10 +269,11 @@ class ChangeLogsTest {
     @Test
     void leavesANewerFormatAsItIs() throws IOException {
         Files.createDirectories(folder);
-        Files.writeString(file, "e3fx changes 2\nnew");
+        String newer = "{\"format\":\"e3fx changes\",\"version\":3}\nnew";
+        Files.writeString(file, newer);
         add(SHOP, "/a");
 
-        assertThat(file).hasContent("e3fx changes 2\nnew");
+        assertThat(file).hasContent(newer);
         assertThat(read(SHOP).problem()).contains(ChangeLogs.Problem.NEWER_FORMAT);
     }
 
@@ -152,14 +281,14 @@ class ChangeLogsTest {
     void runningChangeFollowsARenameAndADelete() {
         ChangeLogId renamed = ChangeLogId.ofSaved("shop");
         add(SHOP, "/a");
-        Consumer<LoggedChange> first = logs.begin(SHOP, () -> {});
-        Consumer<LoggedChange> second = logs.begin(SHOP, () -> {});
+        OpenChange first = begin(SHOP, begun("/running"));
+        OpenChange second = begin(SHOP, begun("/c"));
         logs.move(SHOP, renamed);
-        first.accept(line("/b"));
-        assertThat(subjects(renamed)).containsExactly("/a", "/b");
+        first.accept(ChangeResult.applied("/b"));
+        assertThat(subjects(renamed)).containsExactly("/a", "/b", "/c");
 
         var _ = logs.delete(renamed);
-        second.accept(line("/c"));
+        second.accept(ChangeResult.applied("/c"));
         assertThat(folder).isEmptyDirectory();
     }
 
@@ -181,9 +310,9 @@ class ChangeLogsTest {
     @Test
     void unsavedClusterHasOneLogForLocalhostAndItsAddress() {
         // The names that release 1.9.0 gave these logs.
-        add(new ChangeLogId("address-c412f2b46ad577f8aac0d7cf.tsv"), "/by-name");
-        add(new ChangeLogId("address-cde7a2791e6b3e345ed40ca5.tsv"), "/by-number");
-        add(new ChangeLogId("address-8b1cd2e2bca477dda4f6f2ac.tsv"), "/in-capitals");
+        add(new ChangeLogId("address-c412f2b46ad577f8aac0d7cf"), "/by-name");
+        add(new ChangeLogId("address-cde7a2791e6b3e345ed40ca5"), "/by-number");
+        add(new ChangeLogId("address-8b1cd2e2bca477dda4f6f2ac"), "/in-capitals");
 
         assertThat(subjects(unsaved("127.0.0.1:1"))).containsExactlyInAnyOrder("/by-name", "/by-number");
         add(unsaved("LOCALHOST:1"), "/new");
@@ -200,16 +329,29 @@ class ChangeLogsTest {
     }
 
     private void add(ChangeLogId id, String subject) {
-        logs.begin(id, warningCount::incrementAndGet).accept(line(subject));
+        begin(id, begun(subject)).accept(ChangeResult.of(Outcome.APPLIED));
     }
 
-    private static LoggedChange line(String subject) {
-        return new LoggedChange(
-                NOW, "root", ApiVersion.V3, ChangeKind.DELETE, subject, 2, 7, ChangeResult.Outcome.APPLIED);
+    private OpenChange begin(ChangeLogId id, ChangeRecord begun) {
+        return logs.begin(id, begun, result -> completed(begun, result), warningCount::incrementAndGet);
+    }
+
+    private static ChangeRecord begun(String subject) {
+        return ChangeRecord.begun(ChangeId.random(), NOW, "root", ApiVersion.V3, ChangeKind.DELETE, subject);
+    }
+
+    private static ChangeRecord completed(ChangeRecord begun, ChangeResult result) {
+        return begun.completed(result, Optional.of("c1"), '/');
+    }
+
+    private List<ChangeRecord> readAfterRestart() {
+        List<ChangeLogs.Content> found = new ArrayList<>();
+        new ChangeLogs(folder, Runnable::run).read(SHOP, found::add);
+        return found.getFirst().changes();
     }
 
     private List<String> subjects(ChangeLogId id) {
-        return read(id).changes().stream().map(LoggedChange::subject).toList();
+        return read(id).changes().stream().map(ChangeRecord::subject).toList();
     }
 
     private ChangeLogs.Content read(ChangeLogId id) {

@@ -9,4 +9,9 @@ import io.e3fx.client.Key;
 public interface Stored extends Versioned {
 
     Key key();
+
+    /** The number of writes to a v3 key since its creation; 0 if unknown. */
+    default long version() {
+        return 0;
+    }
 }

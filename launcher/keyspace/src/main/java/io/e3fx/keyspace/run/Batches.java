@@ -10,6 +10,7 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.keyspace.run.LogRecord.Transaction;
 import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.KeyWrite;
 import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.UndoRejection;
@@ -181,7 +182,11 @@ final class Batches implements Mutation.Listener {
                 .node()
                 .modRevision();
         Transaction sent = Objects.requireNonNull(round.get(steps.getFirst().groupIndex()));
-        int missingCount = new Settlement(context, log).markApplied(sent, units, revision);
+        Map<Key, KeyWrite> responded = new HashMap<>();
+        for (Mutation.Step step : steps) {
+            responded.put(step.write().key(), KeyWrite.of(((WriteOutcome.Applied) step.outcome()).event()));
+        }
+        int missingCount = new Settlement(context, log).markApplied(sent, units, revision, responded);
         Map<Step.Kind, Integer> counts = new EnumMap<>(Map.of(Step.Kind.DELETE, -missingCount));
         for (Unit unit : units) {
             counts.merge(unit.kind(), unit.keyCount(), Integer::sum);

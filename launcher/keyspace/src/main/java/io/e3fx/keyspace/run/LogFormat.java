@@ -6,12 +6,12 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.run.LogRecord.Span;
 import io.e3fx.keyspace.run.LogRecord.Transaction;
-import io.e3fx.keyspace.task.TaskLabel.Activity;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
@@ -20,7 +20,11 @@ import java.util.zip.CRC32C;
  * record, its CRC-32C and the record, which starts with a letter. Numbers are big-endian. {@link LogParser} reads it.
  */
 final class LogFormat {
-    static final String FIRST_LINE = "e3fx journal 1\n";
+    static final String FIRST_LINE = "e3fx journal 2\n";
+
+    /** Format 1 differs only in its header, which ends after the addresses. */
+    static final Set<String> READABLE_FIRST_LINES = Set.of("e3fx journal 1\n", FIRST_LINE);
+
     static final int FRAME_BYTES = 2 * Integer.BYTES;
 
     private ByteBuffer out = ByteBuffer.allocate(256).position(FRAME_BYTES);
@@ -41,17 +45,15 @@ final class LogFormat {
         return (int) crc.getValue();
     }
 
-    /** Format 1 has no activity for a replacement, which also applies the differences in a preview. */
-    private static Activity stored(Activity activity) {
-        return activity == Activity.REPLACE ? Activity.COMPARE : activity;
-    }
-
     private void record(LogRecord record) {
         switch (record) {
-            case LogRecord.Header(var label, var addresses) ->
-                tag('H').text(stored(label.activity()).name())
+            case LogRecord.Header(var change, var label, var addresses) ->
+                tag('H').text(label.activity().name())
                         .text(label.subject())
-                        .text(addresses);
+                        .text(addresses)
+                        .text(change.orElseThrow().toString())
+                        .text(label.file())
+                        .list(label.destination().stream().map(Key::bytes).toList(), this::bytes);
             case LogRecord.Steps(var steps) -> tag('S').list(steps, this::step);
             case LogRecord.Directory(var delete, var spans) ->
                 tag('D').bytes(delete.key().bytes())

@@ -8,6 +8,7 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.run.LogRecord.Span;
 import io.e3fx.keyspace.run.LogRecord.Transaction;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.TaskLabel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -69,7 +70,7 @@ final class LogParser {
 
     private LogRecord record() throws IOException {
         return switch (in.get()) {
-            case 'H' -> new LogRecord.Header(new TaskLabel(TaskLabel.Activity.valueOf(text()), text()), text());
+            case 'H' -> header();
             case 'S' -> new LogRecord.Steps(list(() -> new Step(key(), list(this::edit))));
             case 'D' ->
                 new LogRecord.Directory(new Write.DeletePrefix(key(), bytes(), OptionalLong.of(in.getLong())), spans());
@@ -80,6 +81,19 @@ final class LogParser {
             case 'G' -> new LogRecord.Granted(in.getInt(), in.getLong());
             default -> throw new IOException("the file has an unknown kind of record");
         };
+    }
+
+    private LogRecord.Header header() {
+        TaskLabel.Activity activity = TaskLabel.Activity.valueOf(text());
+        String subject = text();
+        String addresses = text();
+        if (!in.hasRemaining()) {
+            return new LogRecord.Header(Optional.empty(), new TaskLabel(activity, subject), addresses);
+        }
+        ChangeId change = ChangeId.parse(text());
+        TaskLabel label = new TaskLabel(
+                activity, subject, text(), list(this::key).stream().findFirst());
+        return new LogRecord.Header(Optional.of(change), label, addresses);
     }
 
     private Step.Edit edit() {

@@ -3,15 +3,18 @@ package io.e3fx.keyspace.run;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Write;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.TaskLabel;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The records of a {@link RunLog}, in the order in which they first appear. {@link LogFormat} encodes them. */
 sealed interface LogRecord {
-    record Header(TaskLabel label, String addresses) implements LogRecord {}
+    /** Format 1 has no ID. */
+    record Header(Optional<ChangeId> change, TaskLabel label, String addresses) implements LogRecord {}
 
     record Steps(List<Step> steps) implements LogRecord {}
 

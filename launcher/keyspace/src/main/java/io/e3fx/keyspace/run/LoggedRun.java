@@ -12,6 +12,7 @@ import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.run.LogRecord.Directory;
 import io.e3fx.keyspace.run.LogRecord.Span;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.MutationTask;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskFailure.LogFailed;
@@ -71,10 +72,11 @@ public final class LoggedRun {
             new LoggedRun(journaled.runContext(), journaled.newLog(), task).run(script);
             return;
         }
-        RunLog log = RunLog.create(LogFile.temporary(), new TaskLabel(TaskLabel.Activity.WRITE, ""), "");
+        RunLog log =
+                RunLog.create(LogFile.temporary(), ChangeId.random(), new TaskLabel(TaskLabel.Activity.WRITE, ""), "");
         try {
             RunContext context = new RunContext(
-                    keys, bulk, InstantSource.fixed(Instant.EPOCH), RunContext.OwnRevisions.NONE, (_, _, _) -> {});
+                    keys, bulk, InstantSource.fixed(Instant.EPOCH), RunContext.OwnRevisions.NONE, Optional.empty());
             new LoggedRun(context, log, task).run(script);
         } finally {
             log.close();

@@ -1,7 +1,6 @@
 package io.e3fx.keyspace.run;
 
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
@@ -65,22 +64,11 @@ public final class PassRun {
         };
     }
 
-    /** A continued task is still one change, which an undo or a restore takes back as a whole. */
-    private void recordEarlierKeys() {
-        for (int step = 0; step < log.stepCount(); step++) {
-            if (log.state(step) == StepState.DONE) {
-                List<Key> keys = log.step(step).edits().stream()
-                        .map(edit -> edit.write().key())
-                        .toList();
-                context.appliedKeys().record(log.revision(step), keys, keys.size());
-            }
-        }
-    }
-
     private boolean settle() {
         attempt(() -> {
             if (pass == Pass.APPLY) {
-                recordEarlierKeys();
+                // A continued task is still one change, which an undo or a restore takes back as a whole.
+                context.written().ifPresent(log::collectDone);
             }
             if (new Settlement(context, log).run(!log.needsProof()) != Evidence.CONFIRMED) {
                 task.fail(new TaskFailure.OtherHistory(log.firstKey()), 0);

@@ -1,22 +1,27 @@
 package io.e3fx.keyspace.run;
 
-import io.e3fx.client.Key;
 import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Stored;
 import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.WrittenKeys;
 import java.time.InstantSource;
-import java.util.List;
+import java.util.Optional;
 
 /**
  * What the passes over a {@link RunLog} work with.
  *
  * @param keys writes to a v3 cluster
  * @param ownRevisions remembers what the passes of this tab have written
+ * @param written receives the applied writes
  */
 public record RunContext(
-        KeyValues keys, BulkReads<?> bulk, InstantSource clock, OwnRevisions ownRevisions, AppliedKeys appliedKeys) {
+        KeyValues keys,
+        BulkReads<?> bulk,
+        InstantSource clock,
+        OwnRevisions ownRevisions,
+        Optional<WrittenKeys.Collector> written) {
     /** Keys whose runs are kept for undo. */
     public interface Journaled {
         RunContext runContext();
@@ -37,12 +42,6 @@ public record RunContext(
         default boolean isRestored(Stored current, Stored expected) {
             return false;
         }
-    }
-
-    @FunctionalInterface
-    public interface AppliedKeys {
-        /** Records applied keys. Of a directory, {@code some} has only the first keys and the last. */
-        void record(long revision, List<Key> some, int count);
     }
 
     Revisions revisions() {

@@ -6,7 +6,9 @@ import io.e3fx.keyspace.run.LogRecord.Directory;
 import io.e3fx.keyspace.run.LogRecord.Span;
 import io.e3fx.keyspace.run.LogRecord.Transaction;
 import io.e3fx.keyspace.run.RunSummary.Phase;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.TaskLabel;
+import io.e3fx.keyspace.task.WrittenKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,6 +53,7 @@ public final class RunLog {
     private int cachedFrom;
 
     private final LogRecord.Header header;
+    private final ChangeId change;
     private List<Transaction> open = List.of();
     private Optional<Instant> begunAt = Optional.empty();
     private Pass pass = Pass.APPLY;
@@ -66,12 +69,15 @@ public final class RunLog {
     private RunLog(LogFile file, LogRecord.Header header) {
         this.file = file;
         this.header = header;
+        change = header.change()
+                .orElseGet(() ->
+                        ChangeId.derivedFrom(String.valueOf(file.location().getFileName())));
         summary = summarize();
     }
 
     /** Starts a log for the cluster that is reached through these addresses. */
-    public static RunLog create(LogFile file, TaskLabel label, String addresses) {
-        RunLog log = new RunLog(file, new LogRecord.Header(label, addresses));
+    public static RunLog create(LogFile file, ChangeId change, TaskLabel label, String addresses) {
+        RunLog log = new RunLog(file, new LogRecord.Header(Optional.of(change), label, addresses));
         log.unwritten.writeBytes(Bytes.of(LogFormat.FIRST_LINE).toArray());
         log.append(log.header);
         return log;
@@ -97,7 +103,9 @@ public final class RunLog {
 
     static LogRecord.Header readHeader(LogFile file) throws IOException {
         int start = LogFormat.FIRST_LINE.length();
-        if (file.size() < start || !Bytes.of(file.read(0, start)).text().equals(LogFormat.FIRST_LINE)) {
+        if (file.size() < start
+                || !LogFormat.READABLE_FIRST_LINES.contains(
+                        Bytes.of(file.read(0, start)).text())) {
             throw new IOException("the file is corrupt, or a newer release has written it");
         }
         Optional<LogParser.Frame> frame = LogParser.read(file, start);
@@ -110,6 +118,10 @@ public final class RunLog {
     /** Sets the listener that receives each new summary, on the thread that changed the log. */
     public void onChange(Consumer<RunSummary> next) {
         listener = next;
+    }
+
+    public ChangeId change() {
+        return change;
     }
 
     public RunSummary summary() {
@@ -150,6 +162,18 @@ public final class RunLog {
 
     public synchronized long grantedLease(int step) {
         return states.lease(step);
+    }
+
+    /** Adds the writes of all steps that are done. Throws {@link UncheckedIOException} if one cannot be read. */
+    public void collectDone(WrittenKeys.Collector written) {
+        for (int step = 0; step < stepCount(); step++) {
+            long revision = revision(step);
+            if (state(step) == StepState.DONE) {
+                written.add(step(step).edits().stream()
+                        .map(edit -> edit.applied(revision))
+                        .toList());
+            }
+        }
     }
 
     synchronized int stepCount() {

@@ -2,11 +2,13 @@ package io.e3fx.keyspace.run;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.run.LogRecord.Transaction;
 import io.e3fx.keyspace.run.RunSummary.Phase;
+import io.e3fx.keyspace.task.KeyWrite;
 import io.e3fx.keyspace.task.WrittenKeys;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -60,7 +62,7 @@ public record Settlement(RunContext context, RunLog log) {
         }
         for (Finding part : parts) {
             if (part.fate() instanceof Revisions.Fate.Applied(long revision)) {
-                var _ = markApplied(part.sent(), part.units(), revision);
+                var _ = markApplied(part.sent(), part.units(), revision, Map.of());
             }
         }
         for (Finding finding : findings) {
@@ -115,8 +117,12 @@ public record Settlement(RunContext context, RunLog log) {
                 .toList();
     }
 
-    /** Records applied units, and returns how many keys of their directories another client had deleted first. */
-    int markApplied(Transaction sent, List<Unit> units, long revision) {
+    /**
+     * Records applied units, and returns how many keys of their directories another client had deleted first.
+     *
+     * @param responded the writes as the response has described them; empty if it was lost
+     */
+    int markApplied(Transaction sent, List<Unit> units, long revision, Map<Key, KeyWrite> responded) {
         context.ownRevisions()
                 .recordRevision(revision, sent.pass().activity(log.summary().label()));
         List<LogRecord.Directory> directories = new ArrayList<>();
@@ -137,26 +143,30 @@ public record Settlement(RunContext context, RunLog log) {
         if (!missing.isEmpty()) {
             log.mark(missing, StepState.SKIPPED, 0);
         }
-        recordKeys(units, directories, Set.copyOf(missing), revision);
+        context.written().ifPresent(written -> {
+            written.add(units.stream()
+                    .filter(unit -> !unit.isDirectory())
+                    .flatMap(unit -> unit.edits().stream())
+                    .map(edit -> responded.getOrDefault(edit.write().key(), edit.applied(revision)))
+                    .toList());
+            Set<Integer> gone = Set.copyOf(missing);
+            directories.forEach(directory -> collect(directory, gone, revision, written));
+        });
         return missing.size();
     }
 
-    private void recordKeys(
-            List<Unit> units, List<LogRecord.Directory> directories, Set<Integer> missing, long revision) {
-        List<Key> written = units.stream()
-                .filter(unit -> !unit.isDirectory())
-                .flatMap(unit -> unit.writes().stream().map(Write::key))
+    private void collect(
+            LogRecord.Directory directory, Set<Integer> missing, long revision, WrittenKeys.Collector written) {
+        int[] steps = directory.steps().filter(step -> !missing.contains(step)).toArray();
+        // Each step is read from the disk, with its value.
+        boolean listsAll = steps.length <= WrittenKeys.MAX_WRITES;
+        List<KeyWrite> deletes = IntStream.range(0, steps.length)
+                .filter(index -> listsAll || index < WrittenKeys.MAX_NAMED || index == steps.length - 1)
+                .mapToObj(index -> KeyWrite.of(log.step(steps[index]).source(), EventType.DELETE, revision))
                 .toList();
-        context.appliedKeys().record(revision, written, written.size());
-        for (LogRecord.Directory directory : directories) {
-            int[] steps =
-                    directory.steps().filter(step -> !missing.contains(step)).toArray();
-            // Each step is read from the disk, with its value.
-            List<Key> some = IntStream.range(0, steps.length)
-                    .filter(index -> index < WrittenKeys.MAX_NAMED || index == steps.length - 1)
-                    .mapToObj(index -> log.step(steps[index]).source())
-                    .toList();
-            context.appliedKeys().record(revision, some, steps.length);
+        written.add(deletes);
+        if (!listsAll) {
+            written.addBetween(steps.length - deletes.size());
         }
     }
 }

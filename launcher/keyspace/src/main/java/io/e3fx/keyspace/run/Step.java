@@ -2,12 +2,14 @@ package io.e3fx.keyspace.run;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
+import io.e3fx.keyspace.task.KeyWrite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +29,10 @@ public record Step(Key source, List<Edit> edits) {
     public record Edit(Write write, Optional<KeyEntry> before) {
         public static Edit deleting(KeyEntry entry) {
             return new Edit(entry.deleteIfUnchanged(), Optional.of(entry));
+        }
+
+        KeyWrite applied(long revision) {
+            return KeyWrite.of(write.key(), write.isDelete() ? EventType.DELETE : EventType.PUT, revision);
         }
 
         /** Returns the entry that the write leaves, given the lease that was granted for it, if any. */

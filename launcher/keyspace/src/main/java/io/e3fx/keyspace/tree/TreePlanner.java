@@ -2,8 +2,8 @@ package io.e3fx.keyspace.tree;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.LeaseTime;
@@ -268,20 +268,16 @@ public final class TreePlanner {
      * {@code NOT_FOUND} if the history does not show which keys those are.
      */
     public Reversal compareBefore(WrittenKeys written) throws EtcdException, InterruptedException {
-        Revisions history = keys.inBulk().keys().revisions().orElseThrow();
-        ChangedKeys changed = ChangedKeys.find(history, written);
-        Revisions before = history.at(written.firstRevision() - 1).revisions().orElseThrow();
+        BulkReads<?> bulk = keys.inBulk();
         try (Spool<PlanItem<KeyEntry>> old = PlanItemCodec.newSpool();
                 Spool<PlanItem<KeyEntry>> created = PlanItemCodec.newSpool()) {
-            List<Key> absent = new ArrayList<>();
-            before.readEach(
-                    changed.keys(),
-                    (key, entry) -> entry.ifPresentOrElse(
-                            found -> old.add(key.bytes(), 0, PlanItem.inPlace(found)), () -> absent.add(key)));
+            ChangedKeys changed =
+                    ChangedKeys.find(bulk, written, found -> old.add(found.key().bytes(), 0, PlanItem.inPlace(found)));
+            Revisions history = bulk.keys().revisions().orElseThrow();
             history.readEach(
-                    absent,
+                    changed.created(),
                     (key, entry) -> entry.ifPresent(found -> created.add(key.bytes(), 0, PlanItem.inPlace(found))));
-            var puts = new WantedPuts(old.entries().iterator(), changed.keys().size() - absent.size(), List.of());
+            var puts = new WantedPuts(old.entries().iterator(), changed.oldCount(), List.of());
             return DiskLists.fill(files -> {
                 Plan plan = planner().plan(new PlanOrigin(Plan.Kind.RESTORE, clock.instant()), puts, files);
                 return changed.mark(new Differences(plan, Losses.NONE)

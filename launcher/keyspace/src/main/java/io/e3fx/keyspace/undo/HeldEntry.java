@@ -3,6 +3,7 @@ package io.e3fx.keyspace.undo;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Stored;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.StoredSize;
@@ -25,7 +26,13 @@ import org.pcollections.TreePVector;
  * @param undoneCount the number of items that are {@link State#UNDONE}
  * @param rejectedCount the number of items that are {@link State#REJECTED}
  */
-record HeldEntry(long number, TaskLabel label, PVector<JournalEntry.Item> items, int undoneCount, int rejectedCount)
+record HeldEntry(
+        long number,
+        ChangeId change,
+        TaskLabel label,
+        PVector<JournalEntry.Item> items,
+        int undoneCount,
+        int rejectedCount)
         implements JournalEntry {
     public HeldEntry {
         if (items.isEmpty()) {
@@ -33,18 +40,19 @@ record HeldEntry(long number, TaskLabel label, PVector<JournalEntry.Item> items,
         }
     }
 
-    static HeldEntry of(long number, TaskLabel label, List<Item> done) {
-        return new HeldEntry(number, label, TreePVector.from(done), 0, 0);
+    static HeldEntry of(long number, ChangeId change, TaskLabel label, List<Item> done) {
+        return new HeldEntry(number, change, label, TreePVector.from(done), 0, 0);
     }
 
     HeldEntry plus(List<Item> done) {
-        return new HeldEntry(number, label, items.plusAll(done), undoneCount, rejectedCount);
+        return new HeldEntry(number, change, label, items.plusAll(done), undoneCount, rejectedCount);
     }
 
     HeldEntry with(int index, State state) {
         Item item = items.get(index);
         return new HeldEntry(
                 number,
+                change,
                 label,
                 items.with(index, new Item(item.change(), item.group(), state)),
                 undoneCount + difference(State.UNDONE, item.state(), state),
@@ -81,11 +89,6 @@ record HeldEntry(long number, TaskLabel label, PVector<JournalEntry.Item> items,
             case REJECTED -> rejectedCount > 0;
             case NOT_APPLIED, UNKNOWN -> false;
         };
-    }
-
-    @Override
-    public long revision() {
-        return items.getLast().change().modRevision();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.e3fx.keyspace.disk.LazyList;
 import io.e3fx.keyspace.run.Pass;
 import io.e3fx.keyspace.run.RunLog;
 import io.e3fx.keyspace.run.RunSummary;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.v2.NodeVersion;
 import java.util.Collections;
@@ -90,10 +91,10 @@ public final class Journal {
     }
 
     /** Appends changes to an entry, creating the entry if necessary, and clears the redo stack. */
-    Journal record(long number, TaskLabel label, List<JournalEntry.Item> done) {
+    Journal record(long number, ChangeId change, TaskLabel label, List<JournalEntry.Item> done) {
         int position = position(number);
         PVector<JournalEntry> next =
-                entriesWith(position >= 0 ? held(position).plus(done) : HeldEntry.of(number, label, done));
+                entriesWith(position >= 0 ? held(position).plus(done) : HeldEntry.of(number, change, label, done));
         long size = done.stream().mapToLong(item -> item.change().size()).sum();
         return new Journal(limits, next, TreePVector.empty(), restored, sizeBytes + size).trimmed();
     }

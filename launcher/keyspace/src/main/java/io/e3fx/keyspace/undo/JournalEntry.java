@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.undo;
 
 import io.e3fx.client.Key;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
@@ -34,6 +35,8 @@ public sealed interface JournalEntry permits HeldEntry, LoggedEntry {
     /** Increases with each entry. */
     long number();
 
+    ChangeId change();
+
     TaskLabel label();
 
     /** The changes in the order in which they were applied; never empty. Getting one may read from disk. */
@@ -43,9 +46,6 @@ public sealed interface JournalEntry permits HeldEntry, LoggedEntry {
     int stepCount();
 
     Instant at();
-
-    /** Returns the revision of the last change; 0 if it is unknown. */
-    long revision();
 
     /** Whether any change in this entry has the given state. */
     boolean hasAny(State state);

@@ -3,6 +3,7 @@ package io.e3fx.keyspace.undo;
 import io.e3fx.keyspace.run.LogFile;
 import io.e3fx.keyspace.run.LogStore;
 import io.e3fx.keyspace.run.RunLog;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.TaskLabel;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,8 +56,8 @@ public final class JournalHolder {
         return groups.getAndAdd(count);
     }
 
-    RunLog newLog(long number, TaskLabel label) {
-        RunLog log = RunLog.create(store.create(), label, store.addresses());
+    RunLog newLog(long number, ChangeId change, TaskLabel label) {
+        RunLog log = RunLog.create(store.create(), change, label, store.addresses());
         track(number, log);
         return log;
     }

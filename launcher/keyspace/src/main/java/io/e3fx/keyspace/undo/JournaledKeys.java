@@ -25,7 +25,9 @@ import io.e3fx.keyspace.run.PassRun;
 import io.e3fx.keyspace.run.RunContext;
 import io.e3fx.keyspace.run.RunLog;
 import io.e3fx.keyspace.run.Settlement;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.KeyWrite;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.task.WrittenKeys;
@@ -36,7 +38,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -67,7 +68,10 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
     /** The entry that records all writes; empty if each write or mutation gets a separate entry. */
     private final Optional<Target> target;
 
-    private final AtomicReference<WrittenKeys> written;
+    /** The change in whose work this view was derived. A task passes such a view to other threads. */
+    private final Optional<ChangeId> change;
+
+    private final Optional<WrittenKeys.Collector> written;
 
     /**
      * Creates a wrapper that records the writes made through {@code keys}.
@@ -90,11 +94,13 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
         this.onUnwatchedWrite = onUnwatchedWrite;
         this.ownWrites = ownWrites;
         this.target = Optional.empty();
-        this.written = new AtomicReference<>(WrittenKeys.NONE);
+        this.change = Optional.empty();
+        this.written = Optional.empty();
     }
 
     private JournaledKeys(
-            JournaledKeys base, KeyAccess keys, Optional<Target> target, AtomicReference<WrittenKeys> written) {
+            JournaledKeys base, KeyAccess keys, Optional<Target> target, Optional<WrittenKeys.Collector> written) {
+        this.change = base.change.or(ChangeId::current);
         this.written = written;
         this.keys = keys;
         this.journalHolder = base.journalHolder;
@@ -147,25 +153,37 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
                 this,
                 keys,
                 Optional.of(new Target(journalHolder.nextNumber(), label)),
-                new AtomicReference<>(WrittenKeys.NONE));
+                Optional.of(new WrittenKeys.Collector()));
     }
 
     /** Returns a view of these keys whose {@link #written} ignores the writes of other views. */
     public JournaledKeys withOwnWrittenKeys() {
-        return new JournaledKeys(this, keys, target, new AtomicReference<>(WrittenKeys.NONE));
+        return new JournaledKeys(this, keys, target, Optional.of(new WrittenKeys.Collector()));
     }
 
     /** What a view from {@link #asOneEntry} or {@link #withOwnWrittenKeys} has written so far. */
     public WrittenKeys written() {
-        return written.get();
+        return written.orElseThrow().collected();
     }
 
-    private void wrote(long revision, List<Key> some, int count) {
-        var _ = written.updateAndGet(earlier -> earlier.plus(revision, some, count));
+    /** Adds to {@link #written} the keys that a request has deleted without naming them. They cannot be undone. */
+    public void deletedWithLease(List<Key> attached, long revision) {
+        wrote(attached.stream()
+                .map(key -> KeyWrite.of(key, EventType.DELETE, revision))
+                .toList());
+    }
+
+    private void wrote(List<KeyWrite> writes) {
+        written.ifPresent(collector -> collector.add(writes));
     }
 
     private void wrote(WriteEvent event) {
-        wrote(event.node().modRevision(), List.of(event.node().key()), 1);
+        wrote(List.of(KeyWrite.of(event)));
+    }
+
+    /** A write that no gate has announced, as in a benchmark, is a change of its own. */
+    private ChangeId change() {
+        return change.or(ChangeId::current).orElseGet(ChangeId::random);
     }
 
     /**
@@ -200,13 +218,13 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
 
     @Override
     public RunContext runContext() {
-        return new RunContext(keys, keys.inBulk(), clock, ownWrites, this::wrote);
+        return new RunContext(keys, keys.inBulk(), clock, ownWrites, written);
     }
 
     @Override
     public RunLog newLog() {
         Target entry = target.orElseThrow(() -> new IllegalStateException("a task needs a journal entry"));
-        return journalHolder.newLog(entry.number(), entry.label());
+        return journalHolder.newLog(entry.number(), change(), entry.label());
     }
 
     /** Returns the job that continues the latest pass over an entry. */
@@ -257,10 +275,10 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
             ownWrites.recordRevision(revision, TaskLabel.Activity.REQUEST);
             Changes changed =
                     keys.revisions().orElseThrow().changedBy(call.message(), revision, limits.captureBounds());
-            List<Key> known = changed instanceof Changes.Complete(var events)
-                    ? events.stream().map(event -> event.node().key()).toList()
-                    : List.of();
-            wrote(revision, known, known.size());
+            written.ifPresent(collector -> collector.addRevision(revision));
+            if (changed instanceof Changes.Complete(var events)) {
+                events.forEach(this::wrote);
+            }
             recordRequest(changes(changed, revision));
         });
         return reply;
@@ -328,7 +346,7 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
 
     private void record(long number, TaskLabel label, List<Item> items) {
         if (!items.isEmpty()) {
-            journalHolder.update(journal -> journal.record(number, label, items));
+            journalHolder.update(journal -> journal.record(number, change(), label, items));
         }
     }
 

@@ -8,6 +8,7 @@ import io.e3fx.keyspace.run.RunSummary;
 import io.e3fx.keyspace.run.RunSummary.Phase;
 import io.e3fx.keyspace.run.Step;
 import io.e3fx.keyspace.run.StepState;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
@@ -19,13 +20,18 @@ import java.util.Optional;
 /** The entry of a v3 task, whose keys and values are on disk. Only its items show later changes of the log. */
 public record LoggedEntry(long number, RunLog log, RunSummary summary) implements JournalEntry {
     @Override
+    public ChangeId change() {
+        return log.change();
+    }
+
+    @Override
     public TaskLabel label() {
         return summary.label();
     }
 
     /** Returns the label of the task that ran the latest pass. */
     public TaskLabel passLabel() {
-        return new TaskLabel(summary.pass().activity(label()), label().subject());
+        return label().as(summary.pass().activity(label()));
     }
 
     @Override
@@ -67,11 +73,6 @@ public record LoggedEntry(long number, RunLog log, RunSummary summary) implement
     @Override
     public Instant at() {
         return summary.at();
-    }
-
-    @Override
-    public long revision() {
-        return summary.revision();
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
@@ -98,7 +99,7 @@ class LoggedRunTest {
         assertThat(atWrite)
                 .singleElement()
                 .asString()
-                .startsWith("e3fx journal 1\n")
+                .startsWith("e3fx journal 2\n")
                 .contains("/a/199", "secret");
         if (!OperatingSystem.current().isWindows()) {
             assertThat(Files.getPosixFilePermissions(file())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -346,14 +347,17 @@ class LoggedRunTest {
         assertThat(journaled().settle(entry(), true)).isEqualTo(Evidence.CONFIRMED);
         assertThat(run(journaled().continuation(entry())).applied()).isEqualTo(KeyTally.of(Effect.MOVE, 200));
         assertThat(keys.value("/b/199")).contains("secret");
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(keys.value("/a/199")).contains("secret");
     }
 
     @Test
-    void replacementIsStoredAsAnActivityOfFormat1() {
-        LogRecord header = new LogRecord.Header(new TaskLabel(TaskLabel.Activity.REPLACE, "/a"), "");
-        LogRecord known = new LogRecord.Header(new TaskLabel(TaskLabel.Activity.COMPARE, "/a"), "");
+    void interruptedRunKeepsItsChangeAfterARestart() throws Exception {
+        interruptMove();
+        ChangeId change = entry().change();
+        restart("");
 
-        assertThat(LogFormat.frame(header)).isEqualTo(LogFormat.frame(known));
+        assertThat(entry().change()).isEqualTo(change);
     }
 
     /** Fills the disk after the first transaction, whose outcome therefore does not reach the file. */

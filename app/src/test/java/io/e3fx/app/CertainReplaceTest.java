@@ -29,6 +29,9 @@ class CertainReplaceTest extends EditorWindow {
         replaceInResults("hunter2", "&a@b\\t");
         driver.expect("the doubts", () -> driver.shows("4 to check first"));
         assertThat(driver.showsPartly("“&” “@” “\\” may be misread")).isTrue();
+        assertThat(driver.shows("…hunter2… → …&a@b\\t…"))
+                .as("the row of the URL")
+                .isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("Replace in 3 values");
 

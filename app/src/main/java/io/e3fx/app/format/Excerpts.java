@@ -80,6 +80,28 @@ public final class Excerpts {
         return (from > 0 ? "\u2026" : "") + text.substring(from, to) + (to < text.length() ? "\u2026" : "");
     }
 
+    /** Returns only the words of an excerpt that differ from the other one. A word includes dots and dashes. */
+    static String changedWords(String text, String other) {
+        int from = commonPrefix(text, other);
+        int tail = 0;
+        int maxTail = Math.min(text.length(), other.length()) - from;
+        while (tail < maxTail && text.charAt(text.length() - 1 - tail) == other.charAt(other.length() - 1 - tail)) {
+            tail++;
+        }
+        int to = text.length() - tail;
+        while (from > 0 && isOfWord(text.charAt(from - 1))) {
+            from--;
+        }
+        while (to < text.length() && isOfWord(text.charAt(to))) {
+            to++;
+        }
+        return (from > 0 ? "\u2026" : "") + text.substring(from, to) + (to < text.length() ? "\u2026" : "");
+    }
+
+    private static boolean isOfWord(char c) {
+        return Character.isLetterOrDigit(c) || Character.isSurrogate(c) || ".-_".indexOf(c) >= 0;
+    }
+
     /** Returns what differs after the end of the excerpts of two texts; empty if they show everything. */
     static Optional<ValueChange.Rest> rest(String before, String after) {
         int from = start(before, after);

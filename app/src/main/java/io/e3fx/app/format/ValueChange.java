@@ -52,6 +52,23 @@ public sealed interface ValueChange {
                     after.map(text -> Excerpts.around(text, before.orElse(""))),
                     before.flatMap(old -> after.flatMap(now -> Excerpts.rest(old, now))));
         }
+
+        /** Drops the text that both excerpts share, if together they are longer than this. */
+        public Part shortenedTo(int maxChars) {
+            if (before.isEmpty() || after.isEmpty()) {
+                return this;
+            }
+            String old = before.get();
+            String now = after.get();
+            if (old.length() + now.length() <= maxChars) {
+                return this;
+            }
+            return new Part(
+                    place,
+                    Optional.of(Excerpts.changedWords(old, now)),
+                    Optional.of(Excerpts.changedWords(now, old)),
+                    rest);
+        }
     }
 
     /** Whether a field of this name is one that programs update with every write, such as a timestamp. */

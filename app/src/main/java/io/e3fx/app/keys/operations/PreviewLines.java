@@ -96,7 +96,7 @@ record PreviewLines(Texts texts, char separator, EncryptionKeys encryption, bool
             case SAME, ONLY_IN_TARGET -> start(difference.current().orElseThrow(), true);
             case NEW -> start(difference.wanted().orElseThrow(), showsWantedTtl);
             case CHANGED ->
-                ChangeText.between(values(difference), texts)
+                ChangeText.brief(values(difference), texts)
                         + expiry("differences.expires.here", difference.current())
                         + expiry(
                                 "differences.expires.wanted",

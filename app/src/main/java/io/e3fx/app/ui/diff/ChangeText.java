@@ -13,7 +13,26 @@ public final class ChangeText {
     /** More fields or lines than this would not fit a row, and are only counted. */
     private static final int MAX_LISTED = 5;
 
+    /** About as much of an old and a new value as fits a narrow column. */
+    private static final int MAX_BRIEF_CHARS = 32;
+
     private ChangeText() {}
+
+    /** Like {@link #between}, for a narrow column, in which unchanged text would push the new text out of view. */
+    public static String brief(ChangeSummaries.Values values, Texts texts) {
+        ValueChange change = ValueChange.between(values.before(), values.after());
+        if (change instanceof ValueChange.Lines lines) {
+            return of(new ValueChange.Lines(shortened(lines.parts()), lines.count()), texts);
+        }
+        if (change instanceof ValueChange.Fields fields) {
+            return of(new ValueChange.Fields(shortened(fields.parts()), fields.count(), fields.layout()), texts);
+        }
+        return of(change, texts);
+    }
+
+    private static List<ValueChange.Part> shortened(List<ValueChange.Part> parts) {
+        return parts.stream().map(part -> part.shortenedTo(MAX_BRIEF_CHARS)).toList();
+    }
 
     /** Compares two values and words the result. May be slow. */
     public static String between(Bytes before, Bytes after, Texts texts) {

@@ -137,7 +137,7 @@ final class ReplacementProof {
         if (expected.special().isEmpty()) {
             return true;
         }
-        boolean isAmongWords = expected.rest().codePoints().allMatch(c -> c == ' ' || isSafe(c));
+        boolean isAmongWords = expected.rest().strip().codePoints().allMatch(c -> c == ' ' || isSafe(c));
         if (isAmongWords && !isExpression) {
             return true;
         }

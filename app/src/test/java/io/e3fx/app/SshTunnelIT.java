@@ -162,19 +162,27 @@ class SshTunnelIT {
     }
 
     /** The wrapper moves the socket to a missing folder, so that ssh cannot create it. */
-    @Test
+    @ParameterizedTest
     @Tag("long")
-    void listensOnAPortIfSshCannotCreateTheSocket() throws Exception {
+    @CsvSource({"AddressFamily any", "AddressFamily inet6;ProxyCommand ssh -F CONFIG -W %h:%p plain"})
+    void listensOnAPortIfSshCannotCreateTheSocket(String options) throws Exception {
         String wrapper = "for word; do shift; case $word in */socks) word=$word/missing;; esac;"
                 + " set -- \"$@\" \"$word\"; done; exec \"$@\"";
         List<String> program = new ArrayList<>(List.of("sh", "-c", wrapper, "sh"));
         program.addAll(sshd.client(home));
+        configureLaxHost(options);
         tunnels = new Tunnels(program, _ -> Optional.of(SshPrompt.YES));
-        ConnectionSettings access = access("plain", secure.url());
+        ConnectionSettings access = access("lax", secure.url());
         try (var _ = access.hold()) {
             assertThat(check(access).failure()).isEmpty();
             assertThat(listenAddress()).startsWith("127.0.0.1:");
         }
+    }
+
+    private void configureLaxHost(String options) throws IOException {
+        Path config = home.resolve("config");
+        String lines = options.replace(';', '\n').replace("CONFIG", config.toString());
+        Files.writeString(config, "Host lax\n" + lines + "\n" + Files.readString(config));
     }
 
     private String listenAddress() {
@@ -232,9 +240,7 @@ class SshTunnelIT {
         "AddressFamily inet6;ProxyCommand ssh -F CONFIG -W %h:%p plain"
     })
     void overridesSshConfigOptionsThatWouldBreakTheTunnel(String options) throws Exception {
-        Path config = home.resolve("config");
-        String lines = options.replace(';', '\n').replace("CONFIG", config.toString());
-        Files.writeString(config, "Host lax\n" + lines + "\n" + Files.readString(config));
+        configureLaxHost(options);
 
         CheckResult result = check(access("lax", secure.url()));
 

@@ -23,6 +23,7 @@ import io.e3fx.launcher.cli.diagnostics.ExperimentCommand;
 import io.e3fx.launcher.cli.etcdctl.GoTypes;
 import io.e3fx.launcher.cli.etcdctl.V3Fallback;
 import io.e3fx.launcher.cli.etcdctl.v2.Ctl;
+import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v3.CtlV3;
 import io.e3fx.launcher.cli.members.ClientFaultCommand;
 import io.e3fx.launcher.cli.members.FaultCommands;
@@ -223,16 +224,21 @@ public final class Main {
             if (console.isTerminal()) {
                 console.err().println(V3Fallback.NOTE);
             }
-            return CtlV3.run(
-                    name,
-                    console,
-                    fallback.get().environment(),
-                    fallback.get().arguments(),
-                    new LocalClusterChecks(console, environment));
+            return runV3(fallback.get(), name, console, environment);
+        }
+        if (V3Fallback.mayChooseApi(environment)) {
+            v2.<CtlCommand>getCommand()
+                    .setV3Get(key -> V3Fallback.ofGet(v2, v3, args, environment, key)
+                            .map(get -> runV3(get, name, console, environment)));
         }
         List<String> canonical = new ArrayList<>(List.of(CTL));
         canonical.addAll(Ctl.canonical(v2, args));
         return line.execute(canonical.toArray(String[]::new));
+    }
+
+    private static int runV3(V3Fallback fallback, String name, Console console, Map<String, String> environment) {
+        return CtlV3.run(
+                name, console, fallback.environment(), fallback.arguments(), new LocalClusterChecks(console, environment));
     }
 
     private static void addHelp(CommandLine line) {

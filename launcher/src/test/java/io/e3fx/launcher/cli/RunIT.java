@@ -130,7 +130,13 @@ class RunIT {
 
         assertThat(run(variables, "etcdctl get dir/a").out()).isEqualTo("dir/a\nb\n");
         String ctl = "ctl --timeout 30s --total-timeout 30s ";
-        for (String command : List.of("get dir/a", "get /dir/a", "rm dir/a", "update dir/a c", "ls dir/a")) {
+        assertThat(run(variables, ctl + "get dir/a")).isEqualTo(new CommandRun(0, "dir/a\nb\n", ""));
+        assertThat(run(variables, ctl + "get dir/ --prefix").out()).isEqualTo("dir/a\nb\n");
+        assertThat(run(variables, ctl + "-o json get dir/a").status()).isEqualTo(4);
+        Map<String, String> onlyV2 = new HashMap<>(variables);
+        onlyV2.put("ETCDCTL_API", "2");
+        assertThat(run(onlyV2, ctl + "get dir/a").status()).isEqualTo(4);
+        for (String command : List.of("get /dir/a", "rm dir/a", "update dir/a c", "ls dir/a")) {
             CommandRun missing = run(variables, ctl + command);
             assertThat(missing.status()).isEqualTo(4);
             assertThat(missing.out()).isEmpty();

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -16,8 +18,8 @@ import picocli.CommandLine.Model.OptionSpec;
 public record V3Fallback(List<String> arguments, Map<String, String> environment) {
 
     public static final String NOTE =
-            "Note: this command exists only in the v3 API, so it uses v3. Others, such as get, watch and auth enable,"
-                    + " use v2, which has separate keys. Set ETCDCTL_API=3 to use v3 for all commands.";
+            "Note: this command exists only in the v3 API, so it uses v3. Others, such as watch and auth enable,"
+                    + " use v2, which has separate keys, and get tries v2 first. Set ETCDCTL_API=3 to use v3 for all commands.";
 
     private static final Map<String, String> OPTIONS = Map.of(
             "--endpoints", "--endpoints",
@@ -43,9 +45,32 @@ public record V3Fallback(List<String> arguments, Map<String, String> environment
         environment = Map.copyOf(environment);
     }
 
-    /** Returns the fallback if the arguments name a command that exists in {@code v3} but not in {@code v2}. */
+    /** Whether the user has left the choice of the API to the command. */
+    public static boolean mayChooseApi(Map<String, String> environment) {
+        return environment.getOrDefault("ETCDCTL_API", "").isEmpty();
+    }
+
+    /** Returns the fallback if only {@code v3} has the command, or an option of this read. */
     public static Optional<V3Fallback> of(
             CommandLine v2, CommandLine v3, List<String> arguments, Map<String, String> environment) {
+        return translate(v2, v3, arguments, environment, command -> {
+            boolean isV3Read = mayChooseApi(environment) && hasV3Option(v2, v3, command);
+            return isV3Read || isOnlyInV3(v2, v3, command) ? Optional.of(command) : Optional.empty();
+        });
+    }
+
+    /** Returns the v3 get of this key, with the global options of a v2 command. */
+    public static Optional<V3Fallback> ofGet(
+            CommandLine v2, CommandLine v3, List<String> arguments, Map<String, String> environment, String key) {
+        return translate(v2, v3, arguments, environment, _ -> Optional.of(List.of("get", "--", key)));
+    }
+
+    private static Optional<V3Fallback> translate(
+            CommandLine v2,
+            CommandLine v3,
+            List<String> arguments,
+            Map<String, String> environment,
+            Function<List<String>, Optional<List<String>>> v3Command) {
         List<String> translated = new ArrayList<>();
         int next = 0;
         while (next < arguments.size() && arguments.get(next).startsWith("-")) {
@@ -63,11 +88,25 @@ public record V3Fallback(List<String> arguments, Map<String, String> environment
                 translated.add(OPTIONS.getOrDefault(name, name) + value);
             }
         }
-        List<String> command = arguments.subList(next, arguments.size());
-        translated.addAll(command);
-        return isOnlyInV3(v2, v3, command)
-                ? Optional.of(new V3Fallback(translated, translate(environment)))
-                : Optional.empty();
+        return v3Command.apply(arguments.subList(next, arguments.size())).map(command -> {
+            translated.addAll(command);
+            return new V3Fallback(translated, translate(environment));
+        });
+    }
+
+    /** Whether the words are a get or a watch with an option that only v3 has, such as {@code --prefix}. */
+    private static boolean hasV3Option(CommandLine v2, CommandLine v3, List<String> words) {
+        if (words.isEmpty() || !List.of("get", "watch").contains(words.getFirst())) {
+            return false;
+        }
+        CommandLine inV2 = Objects.requireNonNull(v2.getSubcommands().get(words.getFirst()));
+        CommandLine inV3 = Objects.requireNonNull(v3.getSubcommands().get(words.getFirst()));
+        return words.stream()
+                .takeWhile(word -> !word.equals("--"))
+                .filter(word -> word.startsWith("-"))
+                .map(word -> word.split("=", 2)[0])
+                .filter(name -> option(inV2, name).isEmpty() && option(v2, name).isEmpty())
+                .anyMatch(name -> option(inV3, name).or(() -> option(v3, name)).isPresent());
     }
 
     private static Optional<OptionSpec> option(CommandLine line, String typed) {

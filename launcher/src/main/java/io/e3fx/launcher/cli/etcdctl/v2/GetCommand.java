@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.v2.ReadOption;
 import io.e3fx.client.v2.V2Node;
@@ -45,7 +46,13 @@ final class GetCommand extends CtlSubcommand {
             if (quorum) {
                 options.add(ReadOption.QUORUM);
             }
-            Reply<V2Node> reply = session.send(client -> client.get(key, options.toArray(ReadOption[]::new)));
+            Reply<V2Node> reply;
+            try {
+                reply = session.send(client -> client.get(key, options.toArray(ReadOption[]::new)));
+            } catch (EtcdException failure) {
+                return ctl.getFromV3(failure, key, session).orElseThrow(() -> failure);
+            }
+            ctl.noteV3Namesake(reply.endpoint(), key, session);
             if (reply.value().isDirectory()) {
                 ctl.console().err().println(Output.key(reply.value()) + ": is a directory");
                 return CtlExitCode.FAILED;

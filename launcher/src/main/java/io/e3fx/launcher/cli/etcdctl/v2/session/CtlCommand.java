@@ -2,6 +2,7 @@ package io.e3fx.launcher.cli.etcdctl.v2.session;
 
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.RejectedException;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v2.V2Client;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -27,7 +29,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Manage keys and members, like etcdctl with ETCDCTL_API=2.",
             "Supported commands have the same options, output and exit statuses.",
-            "Commands that exist only in v3, such as put, use the v3 API: see 'e3fx etcdctl'."
+            "Commands that exist only in v3, such as put, use the v3 API: see 'e3fx etcdctl'.",
+            "Unless ETCDCTL_API is set, get reads the v3 key if there is no v2 key of that name."
         },
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit statuses:%n",
@@ -100,6 +103,8 @@ public final class CtlCommand implements Callable<Integer> {
 
     private Optional<String> requiredKey = Optional.empty();
 
+    private Optional<Function<String, Optional<Integer>>> v3Get = Optional.empty();
+
     public CtlCommand(Console console, ConnectionOptions connection) {
         this.console = console;
         this.connection = connection;
@@ -140,6 +145,32 @@ public final class CtlCommand implements Callable<Integer> {
     public int runExistingKeyCommand(List<String> arguments, Work work) throws InterruptedException {
         requiredKey = arguments.stream().findFirst();
         return runKeyCommand(work);
+    }
+
+    /** Lets get find what put has written. The function runs v3's get of a key, and returns its exit status. */
+    public void setV3Get(Function<String, Optional<Integer>> get) {
+        v3Get = Optional.of(get);
+    }
+
+    /** Prints the v3 key of this name if v2 has none, and returns the exit status; empty if it has not done so. */
+    public Optional<Integer> getFromV3(EtcdException failure, String key, CtlSession session)
+            throws InterruptedException {
+        // A script that asks for another format expects v2's.
+        if (v3Get.isEmpty() || !format.equals(Output.SIMPLE)) {
+            return Optional.empty();
+        }
+        if (!(failure instanceof RejectedException rejected) || !rejected.is(EtcdException.Reason.NOT_FOUND)) {
+            return Optional.empty();
+        }
+        boolean exists = V3KeyHint.exists(rejected.endpoint().orElseThrow(), key, session.options());
+        return exists ? v3Get.get().apply(key) : Optional.empty();
+    }
+
+    /** Says on a terminal that the printed v2 key hides a v3 key. */
+    public void noteV3Namesake(Endpoint member, String key, CtlSession session) throws InterruptedException {
+        if (v3Get.isPresent() && console.isTerminal() && V3KeyHint.exists(member, key, session.options())) {
+            console.err().println("Note: this is the v2 key. '" + key + "' also exists as a v3 key; set ETCDCTL_API=3 to read it.");
+        }
     }
 
     /** Runs a member, user or role command. etcdctl prints shorter errors for these. */

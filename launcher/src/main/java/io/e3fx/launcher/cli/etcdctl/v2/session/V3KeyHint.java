@@ -5,6 +5,7 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.RangeRequest;
@@ -29,7 +30,7 @@ final class V3KeyHint {
                 new V3Client(List.of(rejected.endpoint().orElseThrow()), options.withListener((_, _, _) -> {}))) {
             // Try both spellings: foo and /foo are the same key in v2, but different keys in v3.
             for (String name : List.of(key, key.startsWith("/") ? key.substring(1) : "/" + key)) {
-                if (exists(client, name)) {
+                if (exists(client, name, /* isSerializable= */ true)) {
                     return Optional.of("Hint: '" + name + "' exists as a v3 key, and this command uses the v2 API."
                             + " Set ETCDCTL_API=3 to use v3.");
                 }
@@ -40,11 +41,20 @@ final class V3KeyHint {
         }
     }
 
-    private static boolean exists(V3Client client, String key) throws EtcdException, InterruptedException {
+    /** Whether exactly this v3 key exists, even if it has just been written elsewhere. False if v3 cannot be read. */
+    static boolean exists(Endpoint member, String key, ClientOptions options) throws InterruptedException {
+        try (V3Client client = new V3Client(List.of(member), options.withListener((_, _, _) -> {}))) {
+            return exists(client, key, /* isSerializable= */ false);
+        } catch (EtcdException _) {
+            return false;
+        }
+    }
+
+    private static boolean exists(V3Client client, String key, boolean isSerializable) throws EtcdException, InterruptedException {
         RangeRequest request = RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(key))
                 .setCountOnly(true)
-                .setSerializable(true)
+                .setSerializable(isSerializable)
                 .build();
         return client.calls().call(V3Method.RANGE, request).value().getCount() > 0;
     }

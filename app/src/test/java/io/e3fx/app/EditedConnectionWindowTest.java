@@ -102,6 +102,21 @@ class EditedConnectionWindowTest extends EditorWindow {
     }
 
     @Test
+    void addedAddressReconnectsTheTabAndKeepsTheUndoHistory() {
+        append("1");
+        driver.press(KeyCode.SHORTCUT, KeyCode.S);
+        var page = driver.workspace();
+        String addresses = cluster.url() + "," + kit.freeEndpoint();
+
+        edit(() -> driver.robot().interact(() -> ((TextField) node(".connect-dialog #address")).setText(addresses)));
+
+        driver.expect("a new page", () -> !driver.workspace().equals(page));
+        driver.requireLive(ApiVersion.V3);
+        run(ChangesTool.UNDO);
+        driver.expect("the old value", () -> get("/motd").equals("hello"));
+    }
+
+    @Test
     void newAddressReconnectsTheTabAndLeavesDraftsAndUndoBehind() {
         TestCluster other = kit.cluster();
         other.put("/motd", "other");

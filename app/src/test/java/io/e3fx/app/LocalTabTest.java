@@ -3,6 +3,7 @@ package io.e3fx.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import atlantafx.base.controls.Notification;
+import io.e3fx.app.keys.changes.ChangesTool;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.local.LocalClusterControl;
@@ -90,7 +91,7 @@ class LocalTabTest extends KitWindow {
     }
 
     @Test
-    void aNewSeparatorAsksBeforeItDropsTheUndoHistory() {
+    void aNewSeparatorKeepsTheUndoHistory() {
         driver.click("#save");
         driver.expect(
                 "the saved value", () -> driver.workspace().editor().draftKeys().isEmpty());
@@ -99,13 +100,12 @@ class LocalTabTest extends KitWindow {
         driver.choose(AppCommand.PREFERENCES);
         driver.tabTo("#preferences-separator");
         driver.press(KeyCode.DOWN);
-        driver.click("Later");
-
-        assertThat(driver.workspace()).isSameAs(page);
-        driver.tabTo("#preferences-separator");
-        driver.press(KeyCode.DOWN);
-        driver.click("Apply now");
         driver.expect("a new page", () -> !driver.workspace().equals(page));
+        driver.press(KeyCode.ESCAPE);
+        driver.requireLive(ApiVersion.V3);
+
+        driver.choose(ChangesTool.UNDO);
+        driver.expect("the old value", () -> get("/k").equals("old"));
     }
 
     @Test

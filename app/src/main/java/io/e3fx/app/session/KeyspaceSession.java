@@ -92,6 +92,11 @@ public interface KeyspaceSession extends AutoCloseable {
     /** Whether both sessions reach the same keys. */
     boolean hasSameKeys(KeyspaceSession other);
 
+    /** Whether this connected session has the keys of an earlier one, with no sign of a restore or a reset since. */
+    default boolean continues(KeyspaceSession earlier) {
+        return false;
+    }
+
     KeyAccess keys();
 
     ConnectionWriteRule writeRule();

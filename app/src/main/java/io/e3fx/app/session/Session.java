@@ -286,6 +286,18 @@ public final class Session implements KeyspaceSession, RawRequests {
                 && addresses().anyMatch(own -> session.addresses().anyMatch(theirs -> Hosts.isSame(own, theirs)));
     }
 
+    @Override
+    public boolean continues(KeyspaceSession earlier) {
+        if (!(earlier instanceof Session old) || clusterId().isEmpty() || !hasSameKeys(old)) {
+            return false;
+        }
+        if (!access.environment().local().equals(old.access.environment().local())) {
+            // A local cluster has been reset or restored.
+            return false;
+        }
+        return cluster.newestIndex() >= old.cluster.newestIndex();
+    }
+
     private Stream<Endpoint> addresses() {
         return Stream.concat(access().endpoints().stream(), client.endpoints().stream());
     }

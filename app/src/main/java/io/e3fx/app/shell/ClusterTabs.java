@@ -366,10 +366,7 @@ final class ClusterTabs implements AutoCloseable {
 
     /** Closes these pages, and then shows new ones in their tab. */
     void replace(ClusterPages old, Supplier<ClusterPages> pages) {
-        withContent(old).ifPresent(tab -> {
-            old.close();
-            tab.setContent(pages.get());
-        });
+        withContent(old).ifPresent(tab -> tab.setContent(old.replaceWith(pages)));
     }
 
     /** Replaces all pages of the tab. A tab that is named after its first address is renamed. */

@@ -16,13 +16,11 @@ import io.e3fx.app.shell.workspace.ClusterPages;
 import io.e3fx.app.shell.workspace.ClusterViewModel;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Dialogs;
-import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.WriteGate;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.ClusterSummary;
 import java.time.Duration;
 import java.util.HashMap;
@@ -104,14 +102,7 @@ final class LocalTabs implements AutoCloseable {
             if (!isCurrent && !old.shown().isCovered()) {
                 Supplier<ClusterPages> next =
                         () -> factory.create(old.access().withSeparator(separator), cluster.members());
-                Runnable replace = () -> tabs.runningTasks().beforeReconnecting(old, () -> tabs.replace(old, next));
-                if (old.all().stream().anyMatch(Workspace::hasUndoHistory)) {
-                    new Form(host.window(), Icon.WARNING, context.texts(), "newSeparator", cluster.name())
-                            .destructive()
-                            .confirm(replace);
-                } else {
-                    replace.run();
-                }
+                tabs.runningTasks().beforeReconnecting(old, () -> tabs.replace(old, next));
             }
         }
     }

@@ -238,7 +238,11 @@ public final class Main {
 
     private static int runV3(V3Fallback fallback, String name, Console console, Map<String, String> environment) {
         return CtlV3.run(
-                name, console, fallback.environment(), fallback.arguments(), new LocalClusterChecks(console, environment));
+                name,
+                console,
+                fallback.environment(),
+                fallback.arguments(),
+                new LocalClusterChecks(console, environment));
     }
 
     private static void addHelp(CommandLine line) {

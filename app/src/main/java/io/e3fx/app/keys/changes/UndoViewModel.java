@@ -305,6 +305,22 @@ public final class UndoViewModel implements AutoCloseable {
                 (file, failure) -> background.mailbox().post(() -> unreadable.accept(file, failure))));
     }
 
+    /** Replaces {@link #close} if a later model may take this one over. Otherwise it must still be closed in the end. */
+    public void handOver() {
+        background.execute(journalHolder.handOver());
+    }
+
+    /** Announces a possible {@link #takeOver}, before the first write. */
+    public void follow(UndoViewModel earlier) {
+        journalHolder.follow(earlier.journalHolder);
+    }
+
+    /** Takes the history of a model whose session had the same cluster. */
+    public void takeOver(UndoViewModel earlier) {
+        own.addAll(earlier.own);
+        journalHolder.takeOver(earlier.journalHolder);
+    }
+
     /** Deletes the old values of finished tasks. Call it before the running tasks are cancelled. */
     @Override
     public void close() {

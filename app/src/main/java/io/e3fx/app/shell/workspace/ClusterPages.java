@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -58,6 +59,7 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Workspace> shown = new ReadOnlyObjectWrapper<>();
     private final ObjectProperty<KeyCounts> counts = new SimpleObjectProperty<>(KeyCounts.NONE);
     private final Optional<SnapshotSession> snapshot;
+    private final KeptHistories histories = new KeptHistories();
     private final BorderPane holder = new BorderPane();
     private final TotalBadge total = Nodes.unshrinkable(new TotalBadge());
     private final ConnectionTags tags;
@@ -224,12 +226,25 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
         Workspace old = Objects.requireNonNull(pages.remove(api));
         old.keys().counts().setActive(false);
         old.panes().lendOverview(Optional.empty());
+        histories.keep(old.cluster());
         old.close();
         Workspace page = open(access);
         if (old.equals(shown())) {
             show(page);
         }
         return page;
+    }
+
+    /** Closes these pages, and returns new ones. Those get the undo histories if they reach the same cluster. */
+    public ClusterPages replaceWith(Supplier<ClusterPages> successor) {
+        KeptHistories kept = new KeptHistories();
+        pages.values().forEach(page -> histories.keep(page.cluster()));
+        histories.moveTo(kept);
+        close();
+        ClusterPages next = successor.get();
+        kept.moveTo(next.histories);
+        next.pages.values().forEach(page -> next.histories.offer(page.cluster()));
+        return next;
     }
 
     /** Replaces a keyspace's page, if there is one, with a page that has these credentials. */
@@ -255,6 +270,7 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
         shown().cluster().experiments().ifPresent(ExperimentsViewModel::cancel);
         keyspaces.close();
         pages.values().forEach(Workspace::close);
+        histories.close();
     }
 
     private Workspace page(ApiVersion api) {
@@ -278,6 +294,7 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
                 actions,
                 timeline,
                 own);
+        histories.offer(cluster);
         Workspace page = Workspace.open(cluster, counts, settingsStore, host);
         page.visibleProperty().bind(holder.visibleProperty());
         page.safeguard().setOnLock(() -> setCautions(access().cautions()));

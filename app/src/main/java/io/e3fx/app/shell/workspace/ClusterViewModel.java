@@ -56,6 +56,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.util.Subscription;
 
 /**
  * An open cluster: its session and the view-models that track it. Other features subscribe to watch updates with {@link
@@ -91,6 +92,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
             new ReadOnlyObjectWrapper<>(ConnectionStatus.CONNECTING);
     private final Subscriptions subscriptions = new Subscriptions();
     private ConnectionStatus watch = ConnectionStatus.CONNECTING;
+    private boolean isHandedOver;
 
     /** Opens the session; {@link #start()} connects it. */
     public ClusterViewModel(
@@ -381,7 +383,9 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     @Override
     public void close() {
         subscriptions.close();
-        changes.close();
+        if (!isHandedOver) {
+            changes.close();
+        }
         tasks.close();
         context.background().scheduler().start("session-close", session::close);
     }
@@ -393,6 +397,17 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                 .at(endpoint)
                 .map(ObservedMember::name)
                 .orElse(endpoint.authority());
+    }
+
+    void whileOpen(Subscription subscription) {
+        subscriptions.add(subscription);
+    }
+
+    /** Lets the undo history outlive {@link #close}. The caller must close the result. */
+    UndoViewModel handOverChanges() {
+        isHandedOver = true;
+        changes.handOver();
+        return changes;
     }
 
     void setHidden(boolean isHidden) {

@@ -302,10 +302,6 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return cluster.tasks().startedCount();
     }
 
-    public boolean hasUndoHistory() {
-        return !cluster.changes().journalProperty().get().entries().isEmpty();
-    }
-
     public boolean isSnapshot() {
         return cluster.session().isSnapshot();
     }

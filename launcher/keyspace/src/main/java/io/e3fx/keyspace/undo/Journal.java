@@ -120,6 +120,16 @@ public final class Journal {
         return position >= 0 ? entries.with(position, entry) : entries.plus(-position - 1, entry);
     }
 
+    /** Returns this journal with the entries of a later one, whose numbers are all higher. */
+    Journal followedBy(Journal later) {
+        return new Journal(
+                limits,
+                entries.plusAll(later.entries),
+                later.entries.isEmpty() ? undone : later.undone,
+                restored.plusAll(later.restored),
+                sizeBytes + later.sizeBytes);
+    }
+
     /** Returns the entries whose keys are on disk, oldest first. */
     public List<LoggedEntry> logged() {
         return entries.stream()

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Holds the journal of a session and notifies a listener of updates. Thread-safe. */
 public final class JournalHolder {
@@ -22,6 +23,7 @@ public final class JournalHolder {
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong groups = new AtomicLong(1);
     private final LogStore store;
+    private final JournalLimits limits;
 
     /** The open logs, including those that have no entry yet. */
     private final Set<RunLog> logs = ConcurrentHashMap.newKeySet();
@@ -36,6 +38,7 @@ public final class JournalHolder {
      */
     public JournalHolder(JournalLimits limits, LogStore store, Runnable onChange) {
         this.store = store;
+        this.limits = limits;
         this.journal = Journal.empty(limits);
         this.onChange = onChange;
     }
@@ -114,6 +117,48 @@ public final class JournalHolder {
         }
         evicted.forEach(entry -> close(entry.log()));
         onChange.run();
+    }
+
+    /**
+     * Prepares for a {@link #takeOver}. Does not block. An unfinished run is not passed on, but recovered from its file.
+     *
+     * @return closes the unfinished runs, and blocks
+     */
+    public Runnable handOver() {
+        isClosing = true;
+        Set<RunLog> finished = journal.logged().stream()
+                .map(LoggedEntry::log)
+                .filter(log -> !log.summary().isUnfinished())
+                .collect(Collectors.toSet());
+        List<RunLog> unfinished =
+                logs.stream().filter(log -> !finished.contains(log)).toList();
+        for (RunLog log : unfinished) {
+            log.abandon();
+            logs.remove(log);
+        }
+        return () -> unfinished.forEach(RunLog::close);
+    }
+
+    /** Numbers the new entries after those of a holder that this one may take over. Must precede all writes. */
+    public void follow(JournalHolder earlier) {
+        numbers.set(earlier.numbers.get());
+    }
+
+    /** Moves the entries of a holder that has been {@linkplain #handOver handed over} to this one. Does not block. */
+    public void takeOver(JournalHolder earlier) {
+        Journal taken;
+        synchronized (earlier.numbers) {
+            taken = earlier.journal;
+            earlier.journal = Journal.empty(limits);
+        }
+        for (LoggedEntry entry : taken.logged()) {
+            if (earlier.logs.remove(entry.log())) {
+                track(entry.number(), entry.log());
+            } else {
+                taken = taken.without(entry.number());
+            }
+        }
+        update(taken::followedBy);
     }
 
     /** Announces {@link #close}, so that the runs that are cancelled for it stay unfinished. Does not block. */

@@ -8,6 +8,7 @@ import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.v2.DirectoryWrites;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
@@ -35,6 +36,18 @@ public final class OwnWrites implements RunContext.OwnRevisions {
 
     OwnWrites(int maxEntries) {
         this.maxEntries = maxEntries;
+    }
+
+    /** Adds the writes of an earlier session with the same cluster. */
+    public void addAll(OwnWrites earlier) {
+        Map<Long, Written> written;
+        List<Long> granted;
+        synchronized (earlier) {
+            written = new LinkedHashMap<>(earlier.newest);
+            granted = List.copyOf(earlier.leases);
+        }
+        written.forEach(this::record);
+        granted.forEach(this::recordLease);
     }
 
     /** Records the response to a write. */

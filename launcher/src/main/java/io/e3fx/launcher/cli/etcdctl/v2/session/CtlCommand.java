@@ -169,7 +169,9 @@ public final class CtlCommand implements Callable<Integer> {
     /** Says on a terminal that the printed v2 key hides a v3 key. */
     public void noteV3Namesake(Endpoint member, String key, CtlSession session) throws InterruptedException {
         if (v3Get.isPresent() && console.isTerminal() && V3KeyHint.exists(member, key, session.options())) {
-            console.err().println("Note: this is the v2 key. '" + key + "' also exists as a v3 key; set ETCDCTL_API=3 to read it.");
+            console.err()
+                    .println("Note: this is the v2 key. '" + key
+                            + "' also exists as a v3 key; set ETCDCTL_API=3 to read it.");
         }
     }
 

@@ -50,7 +50,8 @@ final class V3KeyHint {
         }
     }
 
-    private static boolean exists(V3Client client, String key, boolean isSerializable) throws EtcdException, InterruptedException {
+    private static boolean exists(V3Client client, String key, boolean isSerializable)
+            throws EtcdException, InterruptedException {
         RangeRequest request = RangeRequest.newBuilder()
                 .setKey(ByteString.copyFromUtf8(key))
                 .setCountOnly(true)

@@ -40,7 +40,7 @@ public record Revisions(long v3Revision, long v2Index) {
 
     private static int checksum(ByteBuffer bytes) {
         CRC32 crc = new CRC32();
-        crc.update(bytes.array(), 0, NUMBERS_BYTES);
+        crc.update(bytes.slice(0, NUMBERS_BYTES));
         return (int) crc.getValue();
     }
 

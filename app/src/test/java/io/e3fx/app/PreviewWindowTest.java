@@ -123,7 +123,9 @@ class PreviewWindowTest extends KitWindow {
                 """.formatted(name));
         assertThat(cluster.revision()).isEqualTo(revision);
 
+        double top = tableTop();
         driver.click("Select all");
+        assertThat(tableTop()).as("the rows stay under the pointer").isEqualTo(top);
         assertThat(driver.isUsable("#production-line")).isTrue();
         driver.enter("#production-word", "production");
         driver.click("Create 1 key, overwrite 1 key, delete 1 key");
@@ -192,6 +194,11 @@ class PreviewWindowTest extends KitWindow {
         driver.click("Show differences");
 
         driver.expect("the other key", () -> driver.shows("1 different") && driver.shows("1 identical"));
+    }
+
+    private double tableTop() {
+        Node table = driver.usable("#differences-table").orElseThrow();
+        return FxExtension.onFx(() -> table.localToScene(0, 0).getY());
     }
 
     private String clusterName() {

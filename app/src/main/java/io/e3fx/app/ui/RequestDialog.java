@@ -100,6 +100,14 @@ public abstract class RequestDialog {
         scope.onChange(fields::update, gate.productionProperty(), action.visibleProperty());
     }
 
+    /** Puts production's line below the content, which then stays in place under the pointer when the line appears. */
+    protected final void moveProductionLineDown() {
+        Node line = production.orElseThrow().line();
+        List<Node> parts = ((VBox) content.getParent()).getChildren();
+        parts.remove(line);
+        parts.add(parts.indexOf(content) + 1, line);
+    }
+
     /** Updates what {@link #writesThrough} has declared, for dialogs in which that depends on the input. */
     protected final void setImpact(Impact impact) {
         production.orElseThrow().declare(impact);

@@ -87,6 +87,9 @@ final class DifferencesDialog extends PreviewDialog {
         }
         directory.textProperty().subscribe((_, _) -> changed());
         widenForTable();
+        if (sides().isPresent()) {
+            moveProductionLineDown();
+        }
     }
 
     /** Notes that the user is changing the source or the destination. Another destination is not scanned unasked. */

@@ -1,5 +1,6 @@
 package io.e3fx.node;
 
+import io.e3fx.files.RecordedSize;
 import io.e3fx.files.Revisions;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.State;
@@ -14,7 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records the highest revision and v2 index of this member, so that a reset can continue above them without replaying the
- * log, even after a kill. The file is overwritten in place, without an fsync. Thread-safe.
+ * log, even after a kill. Also records the store's size, against which a lower quota is checked while the member is not
+ * running. The file is overwritten in place, without an fsync. Thread-safe.
  */
 final class RevisionRecorder implements StateListener, Closeable {
     private static final Logger log = LoggerFactory.getLogger(RevisionRecorder.class);
@@ -25,6 +27,12 @@ final class RevisionRecorder implements StateListener, Closeable {
     private final RandomAccessFile file;
 
     private Revisions highest;
+    private RecordedSize size;
+
+    /** The size of the latest state, which is an old one until the log has been replayed. */
+    private RecordedSize latestSize;
+
+    private boolean isReplaying = true;
 
     /** False while a log without a record is replayed, because the member may have been further in its last run. */
     private boolean isHighestKnown;
@@ -35,6 +43,8 @@ final class RevisionRecorder implements StateListener, Closeable {
         path = Revisions.memberFile(dataDirectory);
         Optional<Revisions> recorded = Revisions.read(path);
         highest = recorded.orElse(Revisions.NONE);
+        size = RecordedSize.read(dataDirectory).orElse(RecordedSize.EMPTY);
+        latestSize = size;
         isHighestKnown = isFirstStart || recorded.isPresent();
         file = new RandomAccessFile(path.toFile(), "rw");
         if (recorded.isEmpty()) {
@@ -45,6 +55,8 @@ final class RevisionRecorder implements StateListener, Closeable {
 
     synchronized void endReplay() {
         isHighestKnown = true;
+        isReplaying = false;
+        size = latestSize;
         write();
     }
 
@@ -58,8 +70,11 @@ final class RevisionRecorder implements StateListener, Closeable {
         State state = applied.state();
         Revisions next = highest.max(
                 new Revisions(state.v3().revision(), state.v2().store().etcdIndex()));
-        if (!next.equals(highest)) {
+        latestSize = new RecordedSize(state.v3().bytes(), state.v3().keyspace().historyBytes());
+        RecordedSize nextSize = isReplaying ? size : latestSize;
+        if (!next.equals(highest) || !nextSize.equals(size)) {
             highest = next;
+            size = nextSize;
             write();
         }
     }
@@ -70,7 +85,7 @@ final class RevisionRecorder implements StateListener, Closeable {
         }
         try {
             file.seek(0);
-            file.write(highest.encode());
+            file.write(size.encodeAfter(highest));
         } catch (IOException e) {
             // An outdated record is worse than none.
             isWritable = false;

@@ -564,7 +564,6 @@ public final class KnownCluster {
     private String stopWithoutOwner() throws ClusterException, InterruptedException {
         try (FileChannel _ = OwnerLock.tryAcquire(files)) {
             List<ProcessHandle> running = files.runningProcesses();
-            MemberQuota.rememberSize(this);
             files.clearDetached();
             running.forEach(member -> DetachedProcess.requestStop(member, files.detachedMarker()));
             ClusterOpening.awaitExit(running);

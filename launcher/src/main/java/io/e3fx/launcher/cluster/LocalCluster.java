@@ -415,7 +415,6 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Stops all members concurrently and waits for their processes to exit. */
     public void stop() throws InterruptedException {
-        MemberQuota.rememberSize(new KnownCluster(opening.files().folder()));
         MembersShutdown.stop(allProcesses());
     }
 
@@ -481,9 +480,6 @@ public final class LocalCluster implements AutoCloseable {
         housekeeping.close();
         leaderWatch.interrupt();
         boolean stopsAll = stopsEvenIfDetached || !isDetached();
-        if (stopsAll && !isTemporary) {
-            MemberQuota.rememberSize(new KnownCluster(opening.files().folder()));
-        }
         boolean interrupted = stopsAll && MembersShutdown.stopUninterruptibly(allProcesses());
         client.close();
         deliveries.close();

@@ -1,13 +1,15 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.files.AtomicFile;
+import io.e3fx.files.RecordedSize;
 import io.e3fx.files.Revisions;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
 import io.e3fx.launcher.cluster.spec.StoreSize;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,30 +57,17 @@ public record MemberQuota(long bytes, boolean compacts) {
 
     /**
      * Rejects lowering the cluster's quota to this one if its members would then compact their history. A cluster whose
-     * size is unknown, as after a crash, passes.
+     * size is unknown, because its members have no record, passes.
      */
     public void requireKeepsData(KnownCluster cluster) throws ClusterException, InterruptedException {
         ClusterStatus status = cluster.readStatus();
         if (bytes < of(status.layout().settings()).bytes) {
-            Optional<StoreSize> size = reportedSize(cluster, status).or(() -> sizeAtStop(cluster));
+            Optional<StoreSize> size = reportedSize(cluster, status)
+                    .or(() -> recordedSize(status.layout()))
+                    .or(() -> sizeAtStop(cluster));
             if (size.isPresent()) {
                 requireKeeps(size.get());
             }
-        }
-    }
-
-    /** Stores the size of a cluster that is about to stop, because only running members know it. */
-    static void rememberSize(KnownCluster cluster) {
-        try {
-            Optional<StoreSize> size = reportedSize(cluster, cluster.readStatus());
-            if (size.isPresent()) {
-                AtomicFile.write(
-                        sizeFile(cluster), size.get().bytes() + " " + size.get().historyBytes());
-            }
-        } catch (IOException | ClusterException _) {
-            // The size stays unknown.
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -86,19 +76,31 @@ public record MemberQuota(long bytes, boolean compacts) {
         return cluster.storage(status).quota().map(space -> new StoreSize(space.usedBytes(), space.historyBytes()));
     }
 
+    /** Returns the record of the member that has got furthest. */
+    private static Optional<StoreSize> recordedSize(ClusterLayout layout) {
+        return layout.members().stream()
+                .map(MemberLayout::dataDirectory)
+                .max(Comparator.comparingLong(MemberQuota::recordedRevision))
+                .flatMap(RecordedSize::read)
+                .map(size -> new StoreSize(size.bytes(), size.historyBytes()));
+    }
+
+    private static long recordedRevision(Path dataDirectory) {
+        return Revisions.read(Revisions.memberFile(dataDirectory))
+                .orElse(Revisions.NONE)
+                .v3Revision();
+    }
+
     private static Optional<StoreSize> sizeAtStop(KnownCluster cluster) {
         try {
-            String[] numbers = Files.readString(sizeFile(cluster)).split(" ", -1);
+            String[] numbers = Files.readString(new ClusterFiles(cluster.folder()).sizeAtStopFile())
+                    .split(" ", -1);
             return numbers.length == 2
                     ? Optional.of(new StoreSize(number(numbers[0]), number(numbers[1])))
                     : Optional.empty();
         } catch (IOException _) {
             return Optional.empty();
         }
-    }
-
-    private static Path sizeFile(KnownCluster cluster) {
-        return new ClusterFiles(cluster.folder()).sizeAtStopFile();
     }
 
     /**

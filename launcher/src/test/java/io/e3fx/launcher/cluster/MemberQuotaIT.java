@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.e3fx.client.admin.SpaceQuota;
+import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
@@ -60,6 +61,25 @@ class MemberQuotaIT {
                     .close();
         }
         assertThat(known.readStatus().layout().settings().memberFlags()).contains("--quota-backend-bytes=3500000");
+    }
+
+    @Test
+    void rejectsThatQuotaAfterACrashToo(@TempDir Path home) throws Exception {
+        KnownCluster known = new KnownCluster(ClusterFixture.prepare(home.resolve("demo"), 1));
+        SaveFiles.write(home.resolve("saved"), 3, 1);
+        ClusterSpec spec = ClusterSpec.ANY.withSnapshot(new SavedCluster(home.resolve("saved")));
+        try (LocalCluster cluster = LocalCluster.open(known.folder(), spec, NodeRuntime.find(), _ -> {})) {
+            cluster.start();
+            cluster.awaitReady(TIMEOUT);
+            for (ProcessHandle member : new ClusterFiles(known.folder()).runningProcesses()) {
+                member.destroyForcibly();
+                member.onExit().get();
+            }
+        }
+
+        ClusterSpec lowered = withFlags("--quota-backend-bytes=3500000");
+        assertThatThrownBy(() -> LocalCluster.open(known.folder(), lowered, NodeRuntime.find(), _ -> {}))
+                .hasMessageContaining("too low for the 3");
     }
 
     @Test

@@ -35,6 +35,11 @@ public record Keyspace(
 
     static final Keyspace EMPTY = restored(List.of(), List.of(), 1, -1, 0);
 
+    /** Returns the part of {@link #bytes} that a compaction can free. */
+    public long historyBytes() {
+        return bytes - liveBytes;
+    }
+
     /**
      * Restores a keyspace from a snapshot.
      *

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * <li>{@code stay}: exists while the cluster is detached, that is, while the members outlive their owner
  * <li>{@code keep-running}: {@code true} or {@code false}, the app's setting whether the cluster outlives it
  * <li>{@code last-snapshot}: the path of the snapshot that was saved last
- * <li>{@code size-at-stop}: the bytes of the quota that were in use when the members were stopped, until one starts
+ * <li>{@code size-at-stop}: the bytes of the quota that were in use when 1.10.0 stopped the members, until one starts
  * <li>{@code default-api}: the API that {@code env} selected before auth was enabled or disabled
  * <li>{@code MEMBER.fault}: the last fault command for that member
  * <li>{@code fault-counts}: written by the members, which share the counts of injected faults through it

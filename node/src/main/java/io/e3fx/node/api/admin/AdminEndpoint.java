@@ -113,9 +113,7 @@ public final class AdminEndpoint implements Api {
                 .toList();
         JsonObject json = JsonObject.EMPTY
                 .with("usedBytes", state.v3().bytes())
-                .with(
-                        "historyBytes",
-                        state.v3().keyspace().bytes() - state.v3().keyspace().liveBytes())
+                .with("historyBytes", state.v3().keyspace().historyBytes())
                 .with("quotaBytes", state.v3QuotaBytes())
                 .with("alarms", alarms)
                 .with("hasV2Keys", state.v2().store().files() > 0);

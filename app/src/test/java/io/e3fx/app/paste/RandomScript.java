@@ -229,7 +229,7 @@ final class RandomScript {
     private String lines(int count) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < count; i++) {
-            String template = pick(depth < 2 && random.nextInt(hasFewTraps ? 8 : 3) == 0 ? TRAPS : PUTS);
+            String template = pick(depth < 2 && random.nextInt(hasFewTraps ? 16 : 3) == 0 ? TRAPS : PUTS);
             // A function that defines and calls itself would never return.
             boolean isRecursive = depth > 0 && (template.startsWith("f()") || template.startsWith("function"));
             text.append(i == 0 ? "" : "\n").append(fill(isRecursive ? "@PUT@" : template));

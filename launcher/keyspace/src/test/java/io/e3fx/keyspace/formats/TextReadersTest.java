@@ -50,7 +50,8 @@ class TextReadersTest {
         List<List<FileEntry>> keys = new ArrayList<>();
         for (Readings.Reading reading : read(text).all()) {
             if (reading.fault().isEmpty()) {
-                ImportSource source = new ImportSource.Text(text, reading.format().fileFormat().orElseThrow());
+                ImportSource source = new ImportSource.Text(
+                        text, reading.format().fileFormat().orElseThrow());
                 keys.add(KeyFiles.read(source, '/', ReadOptions.DEFAULT).entries());
             }
         }

@@ -23,7 +23,6 @@ import io.e3fx.launcher.cli.diagnostics.ExperimentCommand;
 import io.e3fx.launcher.cli.etcdctl.GoTypes;
 import io.e3fx.launcher.cli.etcdctl.V3Fallback;
 import io.e3fx.launcher.cli.etcdctl.v2.Ctl;
-import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
 import io.e3fx.launcher.cli.etcdctl.v3.CtlV3;
 import io.e3fx.launcher.cli.members.ClientFaultCommand;
 import io.e3fx.launcher.cli.members.FaultCommands;
@@ -227,8 +226,9 @@ public final class Main {
             return runV3(fallback.get(), name, console, environment);
         }
         if (V3Fallback.mayChooseApi(environment)) {
-            v2.<CtlCommand>getCommand()
-                    .setV3Get(key -> V3Fallback.ofGet(v2, v3, args, environment, key)
+            Ctl.setV3Get(
+                    v2,
+                    key -> V3Fallback.ofGet(v2, v3, args, environment, key)
                             .map(get -> runV3(get, name, console, environment)));
         }
         List<String> canonical = new ArrayList<>(List.of(CTL));

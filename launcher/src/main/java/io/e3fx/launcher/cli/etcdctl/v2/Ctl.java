@@ -7,6 +7,8 @@ import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import io.e3fx.launcher.cli.terminal.Console;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine;
 
 /** The entry point of {@code e3fx ctl}. */
@@ -51,6 +53,11 @@ public final class Ctl {
      */
     public static List<String> canonical(CommandLine line, List<String> arguments) {
         return GoArguments.canonical(line, arguments);
+    }
+
+    /** Lets get read a key that only v3 has; see {@link CtlCommand#setV3Get}. */
+    public static void setV3Get(CommandLine line, Function<String, Optional<Integer>> get) {
+        line.<CtlCommand>getCommand().setV3Get(get);
     }
 
     /** Returns the exit status for a parse error. */

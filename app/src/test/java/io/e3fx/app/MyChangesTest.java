@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.e3fx.app.console.RequestsTool;
+import io.e3fx.app.keys.changes.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Link;
 import io.e3fx.app.session.KeySource;
@@ -15,6 +16,7 @@ import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.files.Folders;
 import io.e3fx.testkit.SentRequest;
+import io.e3fx.testkit.TestCluster;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -118,6 +121,60 @@ class MyChangesTest extends KitWindow {
                         && revision == 2);
     }
 
+    @Test
+    void deleteBesideAServiceIsUndoneAfterANewPasswordAndRestoredAfterARestart() throws Throwable {
+        // Enough keys for many transactions, and for a list beside the log.
+        List<String> jobs = IntStream.range(0, 600).mapToObj(i -> "/jobs/" + i).toList();
+        jobs.forEach(key -> put(key, "done"));
+        cluster.enableAuth();
+        driver.choose(AppCommand.CONNECT);
+        driver.type(cluster.url());
+        driver.enter("#connection-name", "shop");
+        driver.enter("#connect-user", TestCluster.ROOT.user());
+        driver.enter("#connect-password", TestCluster.ROOT.password());
+        driver.click("#connection-keychain");
+        driver.click("#dialog-action");
+        driver.requireLive(ApiVersion.V3);
+        deleteJobsBesideAService();
+
+        driver.open("access");
+        driver.click("#accounts-SET_PASSWORD");
+        driver.type("pebble\tpebble\n");
+        driver.advance(Duration.ofSeconds(2));
+        driver.requireLive(ApiVersion.V3);
+        driver.choose(AppCommand.KEYS_PAGE);
+        driver.choose(ChangesTool.UNDO);
+        driver.expect("the keys", () -> values().keySet().containsAll(jobs));
+
+        deleteJobsBesideAService();
+        Set<String> added = values().keySet();
+        assertThat(added).isNotEmpty().doesNotContainAnyElementsOf(jobs);
+        restart(() -> {});
+        driver.advance(Duration.ofSeconds(1));
+        if (driver.hasFocus("#accounts-password")) {
+            driver.type("pebble\n");
+        }
+        driver.requireLive(ApiVersion.V3);
+        driver.open("changes");
+        driver.click("#changes-restore");
+        driver.expect("the preview", () -> driver.isUsable("#differences-CREATE"));
+        driver.click("#dialog-action");
+
+        assertThat(values().keySet()).containsAll(jobs).containsAll(added);
+    }
+
+    private void deleteJobsBesideAService() {
+        driver.expect("its row", () -> driver.isInTree("/jobs"));
+        driver.reveal("/jobs");
+        driver.choose(AppCommand.DELETE);
+        driver.expect("the count", () -> driver.isUsable("#dialog-action"));
+        for (int i = 0; i < 4; i++) {
+            cluster.traffic().beforeNext(SentRequest::isWrite, () -> put("/jobs/new-" + cluster.revision(), "theirs"));
+        }
+        driver.click("#dialog-action");
+        driver.expect("the delete", () -> cluster.value("/jobs/599").isEmpty());
+    }
+
     private void importBesideAnotherClient() {
         previewImport(IntStream.range(0, 300).mapToObj(i -> "/jobs/job-" + i).toList());
         // The first attempt is one transaction, which the member rejects as too large.
@@ -207,6 +264,19 @@ class MyChangesTest extends KitWindow {
 
         assertThat(driver.isUsable("#tasks-status")).isFalse();
         assertThat(cluster.entries()).hasSizeBetween(1, 1999);
+    }
+
+    @Test
+    void settingAndRemovingATtlReadDifferently() {
+        put("/flag", "on");
+        connect();
+        driver.reveal("/flag");
+        driver.enter("#ttl-typed", "330");
+        driver.click("#ttl-set");
+        driver.click("#ttl-remove");
+        driver.open("changes");
+
+        assertThat(copied()).contains("Set TTL  /flag", "Remove TTL  /flag");
     }
 
     @Test

@@ -78,7 +78,11 @@ public final class ChangeTexts {
 
     /** Says how many of a task's steps are done. */
     String part(TaskReport report) {
-        return texts.get("changes.state.part", report.doneCount(), report.totalCount());
+        return part(report.doneCount(), report.totalCount());
+    }
+
+    String part(int doneCount, int totalCount) {
+        return texts.get("changes.state.part", doneCount, totalCount);
     }
 
     String progress(Task.State.Running task) {

@@ -71,7 +71,7 @@ final class ChangesView extends BorderPane {
     private final ChangesViewModel model;
     private final TasksViewModel tasks;
     private final UndoCommands commands;
-    private final ChangeTexts texts;
+
     private final LineTexts lines;
     private final Controls ui;
     private final Controls log;
@@ -100,7 +100,7 @@ final class ChangesView extends BorderPane {
         this.model = model;
         this.tasks = tasks;
         this.commands = commands;
-        this.texts = texts;
+
         this.lines = lines;
         this.follow = follow;
         ui = page.controls("changes");

@@ -154,6 +154,13 @@ final class ChangesViewModel {
         }
         Optional<TaskReport> report = report(change.id());
         ChangeResult.Outcome outcome = report.map(ChangeResult::outcome).orElse(change.outcome());
+        // The report of a continued task has only its last pass.
+        boolean isComplete =
+                report.filter(found -> found.end() == TaskReport.End.COMPLETE).isPresent();
+        if (isComplete && change.outcome() == ChangeResult.Outcome.PARTIAL) {
+            return texts.part(
+                    change.keyCount(), change.keyCount() + change.left().count());
+        }
         if (outcome == ChangeResult.Outcome.PARTIAL && report.isPresent()) {
             return texts.part(report.get());
         }

@@ -16,6 +16,7 @@ import io.e3fx.keyspace.run.RunSummary;
 import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.Growth;
 import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.LeftKeys;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.task.WrittenKeys;
@@ -265,10 +266,14 @@ public final class UndoViewModel implements AutoCloseable {
 
     /** The line of a continued task counts its earlier passes too. */
     private static TaskReport totals(TaskReport report, Optional<LoggedEntry> continued) {
-        return continued
-                .filter(_ -> !report.isUncertain())
-                .map(entry -> entry.log().summary().report())
-                .orElse(report);
+        if (continued.isEmpty() || report.isUncertain()) {
+            return report;
+        }
+        TaskReport all = continued.get().log().summary().report();
+        // The journal has no steps for the keys that were added after the preview.
+        LeftKeys left = report.left().count() > all.left().count() ? report.left() : all.left();
+        return new TaskReport(
+                all.doneCount(), all.totalCount(), all.applied(), all.failures(), left, all.unknownCount(), all.end());
     }
 
     /** Completes the record of an interrupted task, once the cluster has shown which keys it wrote. */

@@ -18,7 +18,7 @@ class CertainReplaceTest extends EditorWindow {
         Map<String, String> doubtful = Map.of(
                 "/yaml", "db:\n  password: hunter2\n",
                 "/properties", "db.user=app\ndb.password=hunter2\n",
-                "/url", "pg://app:hunter2@db/shop",
+                "/url", "postgres://application:hunter2@db.example.com:5432/shop",
                 "/url-in-json", "{\"url\":\"pg://app:hunter2@db/shop\"}");
         doubtful.forEach(this::put);
         put("/json", "{\"password\":\"hunter2\"}");

@@ -17,6 +17,9 @@ public final class Excerpts {
     /** Changes that are spread over more characters are reported without their number. */
     private static final int MAX_COUNTED_CHARS = 20_000;
 
+    /** Fewer equal characters at the end of two cut excerpts may be equal by chance. */
+    private static final int MIN_SHARED_CHARS = 6;
+
     private static final int MAX_EXACT_WORDS = 1_000;
 
     /** A word with the punctuation after it, so that adjacent changed words are one change. */
@@ -83,12 +86,7 @@ public final class Excerpts {
     /** Returns only the words of an excerpt that differ from the other one. A word includes dots and dashes. */
     static String changedWords(String text, String other) {
         int from = commonPrefix(text, other);
-        int tail = 0;
-        int maxTail = Math.min(text.length(), other.length()) - from;
-        while (tail < maxTail && text.charAt(text.length() - 1 - tail) == other.charAt(other.length() - 1 - tail)) {
-            tail++;
-        }
-        int to = text.length() - tail;
+        int to = from + changedLength(text.substring(from), other.substring(from));
         while (from > 0 && isOfWord(text.charAt(from - 1))) {
             from--;
         }
@@ -96,6 +94,28 @@ public final class Excerpts {
             to++;
         }
         return (from > 0 ? "\u2026" : "") + text.substring(from, to) + (to < text.length() ? "\u2026" : "");
+    }
+
+    /** Returns where the end that both excerpts share begins. They may have been cut at different places in it. */
+    private static int changedLength(String text, String other) {
+        boolean isCut = text.endsWith("\u2026") || other.endsWith("\u2026");
+        for (int at = 0; at < text.length(); at++) {
+            String end = text.substring(at);
+            if (isCut ? continuesAlike(end, other) : other.endsWith(end)) {
+                return at;
+            }
+        }
+        return text.length();
+    }
+
+    private static boolean continuesAlike(String end, String other) {
+        for (int at = 0; at < other.length(); at++) {
+            int shared = Math.min(end.length(), other.length() - at) - 1;
+            if (shared >= MIN_SHARED_CHARS && end.regionMatches(0, other, at, shared)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isOfWord(char c) {

@@ -53,14 +53,14 @@ public sealed interface ValueChange {
                     before.flatMap(old -> after.flatMap(now -> Excerpts.rest(old, now))));
         }
 
-        /** Drops the text that both excerpts share, if together they are longer than this. */
+        /** Drops the text that both excerpts share, if together they are longer than this. A place takes half of it. */
         public Part shortenedTo(int maxChars) {
             if (before.isEmpty() || after.isEmpty()) {
                 return this;
             }
             String old = before.get();
             String now = after.get();
-            if (old.length() + now.length() <= maxChars) {
+            if (old.length() + now.length() <= (place.isEmpty() ? maxChars : maxChars / 2)) {
                 return this;
             }
             return new Part(

@@ -143,6 +143,13 @@ class RunIT {
             assertThat(missing.err()).startsWith("Error:  100: ").contains("\nHint: 'dir/a' exists as a v3 key");
         }
         assertThat(run(variables, ctl + "get other").err()).hasLineCount(1);
+
+        assertThat(run(variables, ctl + "set /old/key v2").status()).isZero();
+        assertThat(run(variables, ctl + "get /old")).isEqualTo(new CommandRun(1, "", "/old: is a directory\n"));
+        for (String key : List.of("/old", "/old/key/below")) {
+            assertThat(run(variables, ctl + "put " + key + " v3").status()).isZero();
+            assertThat(run(variables, ctl + "get " + key)).isEqualTo(new CommandRun(0, key + "\nv3\n", ""));
+        }
         assertThat(finish(copy, 0)).isZero();
     }
 

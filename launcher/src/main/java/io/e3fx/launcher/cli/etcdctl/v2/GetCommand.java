@@ -9,6 +9,7 @@ import io.e3fx.launcher.cli.etcdctl.v2.session.CtlExitCode;
 import io.e3fx.launcher.cli.etcdctl.v2.session.Output;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -52,11 +53,15 @@ final class GetCommand extends CtlSubcommand {
             } catch (EtcdException failure) {
                 return ctl.getFromV3(failure, key, session).orElseThrow(() -> failure);
             }
-            ctl.noteV3Namesake(reply.endpoint(), key, session);
             if (reply.value().isDirectory()) {
+                Optional<Integer> v3Status = ctl.getFromV3(reply.endpoint(), key, session);
+                if (v3Status.isPresent()) {
+                    return v3Status.get();
+                }
                 ctl.console().err().println(Output.key(reply.value()) + ": is a directory");
                 return CtlExitCode.FAILED;
             }
+            ctl.noteV3Namesake(reply.endpoint(), key, session);
             ctl.output().printNode(reply);
             return CtlExitCode.OK;
         });

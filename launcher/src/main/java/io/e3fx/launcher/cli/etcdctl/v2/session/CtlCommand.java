@@ -5,6 +5,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v2.ErrorCode;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cli.etcdctl.LocalChecks;
 import io.e3fx.launcher.cli.terminal.Console;
@@ -152,18 +153,26 @@ public final class CtlCommand implements Callable<Integer> {
         v3Get = Optional.of(get);
     }
 
-    /** Prints the v3 key of this name if v2 has none, and returns the exit status; empty if it has not done so. */
+    /** Prints the v3 key of this name if the failure means that v2 has none. */
     public Optional<Integer> getFromV3(EtcdException failure, String key, CtlSession session)
             throws InterruptedException {
+        if (!(failure instanceof RejectedException rejected)) {
+            return Optional.empty();
+        }
+        boolean isBelowKey = ErrorCode.of(rejected.error()) == ErrorCode.NOT_A_DIRECTORY;
+        if (!isBelowKey && !rejected.is(EtcdException.Reason.NOT_FOUND)) {
+            return Optional.empty();
+        }
+        return getFromV3(rejected.endpoint().orElseThrow(), key, session);
+    }
+
+    /** Prints the v3 key of this name, and returns the exit status; empty if it has not done so. */
+    public Optional<Integer> getFromV3(Endpoint member, String key, CtlSession session) throws InterruptedException {
         // A script that asks for another format expects v2's.
         if (v3Get.isEmpty() || !format.equals(Output.SIMPLE)) {
             return Optional.empty();
         }
-        if (!(failure instanceof RejectedException rejected) || !rejected.is(EtcdException.Reason.NOT_FOUND)) {
-            return Optional.empty();
-        }
-        boolean exists = V3KeyHint.exists(rejected.endpoint().orElseThrow(), key, session.options());
-        return exists ? v3Get.get().apply(key) : Optional.empty();
+        return V3KeyHint.exists(member, key, session.options()) ? v3Get.get().apply(key) : Optional.empty();
     }
 
     /** Says on a terminal that the printed v2 key hides a v3 key. */

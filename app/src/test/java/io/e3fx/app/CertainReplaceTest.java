@@ -7,6 +7,7 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import java.time.Duration;
 import java.util.Map;
+import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
@@ -70,6 +71,37 @@ class CertainReplaceTest extends EditorWindow {
         assertThat(get("/keyspace")).isEqualTo("B\tsemi-sync");
         driver.click("Save anyway");
         assertThat(get("/keyspace")).isEqualTo("B\tsemi-synchronous");
+    }
+
+    @Test
+    void saveAsksNothingAboutAddressesThatParseAsProtobuf() {
+        String addresses = "192.109.82.120:2379,10.238.10.172:2379,192.35.158.21:2379";
+        put("/endpoints", addresses);
+        connect();
+        focusKey("/endpoints");
+        driver.press(KeyCode.SHORTCUT, KeyCode.END);
+        driver.type("0");
+
+        run(AppCommand.SAVE);
+        driver.expect("the saved value", () -> get("/endpoints").equals(addresses + "0"));
+    }
+
+    @Test
+    void noteOfTheSelectedRowIsShownWhole() {
+        put("/a", "db:\n  password: hunter2\n");
+        put("/b", "<password>hunter2</password>");
+        connect();
+
+        replaceInResults("hunter2", "&a");
+        driver.expect("the first note", () -> note().contains("changes its meaning as YAML"));
+        driver.click("…hunter2… → …&a…");
+        driver.expect("the second note", () -> note().contains("no longer valid XML"));
+    }
+
+    private String note() {
+        return driver.usable("#differences-row")
+                .map(node -> ((Label) node).getText())
+                .orElse("");
     }
 
     private void replaceInResults(String old, String by) {

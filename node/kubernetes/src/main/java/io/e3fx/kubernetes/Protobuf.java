@@ -33,13 +33,15 @@ public final class Protobuf {
 
     /**
      * Whether the bytes are a message with a string in it, and with its fields in the order in which programs write
-     * them. Such a message can consist of printable characters, and a text can be one by chance.
+     * them. Such a message can consist of printable characters, and a text can be one by chance. A number of fixed
+     * width rules a message out: any four or eight characters parse as one, but a real one is hardly ever printable.
      */
     public static boolean hasStringField(ByteString bytes) {
         try {
             List<Wire.Field> fields = plausibleFields(new Wire(), bytes).orElse(List.of());
             List<Integer> numbers = fields.stream().map(Wire.Field::number).toList();
             return fields.stream().anyMatch(Wire.Field::isDelimited)
+                    && fields.stream().noneMatch(Wire.Field::isFixed)
                     && numbers.equals(numbers.stream().sorted().toList());
         } catch (UndecodableException _) {
             return false;

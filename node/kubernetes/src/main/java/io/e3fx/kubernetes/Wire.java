@@ -31,6 +31,10 @@ final class Wire {
         boolean isDelimited() {
             return wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED;
         }
+
+        boolean isFixed() {
+            return wireType == WireFormat.WIRETYPE_FIXED32 || wireType == WireFormat.WIRETYPE_FIXED64;
+        }
     }
 
     private int fieldCount;

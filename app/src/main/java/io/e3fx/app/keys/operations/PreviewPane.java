@@ -62,7 +62,7 @@ final class PreviewPane extends VBox implements AutoCloseable {
     private final ToggleButton identical;
     private final Label summary;
     private final Label warnings;
-    private final Label onlyRow;
+    private final Label rowNote;
     private final HazardsView hazards;
     private final LossesView losses;
     private final Table<Integer> table;
@@ -70,6 +70,7 @@ final class PreviewPane extends VBox implements AutoCloseable {
     private final Latest valueReads;
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<PagedList<Line>> lines = Optional.empty();
+    private boolean hasDoubts;
 
     /** The table reads this in the background. */
     private volatile Optional<Edited> edited = Optional.empty();
@@ -96,7 +97,7 @@ final class PreviewPane extends VBox implements AutoCloseable {
         summary = ui.label("summary", "dialog-sentence");
         totals.getChildren().addAll(selectAll, findMore, identical, summary);
         warnings = ui.label("warnings", "dialog-sentence");
-        onlyRow = ui.label("row", "field-name");
+        rowNote = ui.label("row", "field-name");
         hazards = new HazardsView(ui.texts());
         losses = new LossesView(ui.texts());
         table = ui.<Integer>table("table", "accessible")
@@ -108,7 +109,7 @@ final class PreviewPane extends VBox implements AutoCloseable {
                 table, KeyCode.SPACE, () -> table.selected().flatMap(this::line).ifPresent(this::toggle));
         value = new PreviewValue(model.edits(), context);
         getStyleClass().add("plan");
-        getChildren().addAll(totals, hazards, losses, warnings, onlyRow, Nodes.grow(table), Nodes.grow(value));
+        getChildren().addAll(totals, hazards, losses, warnings, Nodes.grow(table), rowNote, Nodes.grow(value));
         subscriptions.add(model.editedProperty().subscribe(now -> now.ifPresent(this::showEdited)));
         subscriptions.add(model.foundProperty().subscribe(now -> now.ifPresent(this::show)));
         subscriptions.onChange(this::showSelection, model.cleared(), model.editedProperty());
@@ -135,6 +136,7 @@ final class PreviewPane extends VBox implements AutoCloseable {
                 || !differences.doubtfulRows().isEmpty()
                 || !found.preview().rowNotes().isEmpty();
         table.getColumns().getLast().setVisible(hasNotes && !words.isReadOnly());
+        hasDoubts = !found.preview().rows(Group.DOUBTFUL).isEmpty() && !words.isReadOnly();
         found.preview().sides().ifPresent(this::nameSides);
         showCounts(found, found.preview());
         listRows(found);
@@ -195,7 +197,16 @@ final class PreviewPane extends VBox implements AutoCloseable {
 
     private void redraw() {
         table.redraw();
-        onlyRow.setText(table.isVisible() ? "" : line(0).map(Line::note).orElse(""));
+        showNote();
+    }
+
+    /** The table cuts a long note, and a doubt must be read whole. */
+    private void showNote() {
+        if (table.isVisible() && !hasDoubts) {
+            rowNote.setText("");
+            return;
+        }
+        rowNote.setText(line(table.selected().orElse(0)).map(Line::note).orElse(""));
     }
 
     private void showEdited(Preview preview) {
@@ -271,6 +282,7 @@ final class PreviewPane extends VBox implements AutoCloseable {
 
     private void showSelected() {
         valueReads.cancel();
+        showNote();
         Optional<Found> found = model.foundProperty().get();
         if (found.isPresent() && table.selected().isPresent()) {
             int row = found.get().rows().get(table.selected().orElseThrow());

@@ -8,6 +8,7 @@ import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.keyspace.syntax.Formats;
 import io.e3fx.keyspace.syntax.Part;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,8 @@ final class ReplacementProof {
 
     /** YAML is last, because it accepts JSON too. */
     private static final List<Format> FORMATS = List.of(Format.JSON, Format.XML, Format.YAML);
+
+    private static final String BACKSLASH = "\\";
 
     private static final Pattern GROUP_REFERENCE = Pattern.compile("(?<!\\\\)\\$");
 
@@ -124,7 +127,20 @@ final class ReplacementProof {
             }
         }
         // The parser says nothing of a match in a comment, or of one that includes markup.
-        return provenCount == literal.count() ? List.of() : unproven(literal);
+        if (provenCount != literal.count()) {
+            return unproven(literal);
+        }
+        if (literal.special().contains(BACKSLASH) && mayBeProperties(format, parts)) {
+            return List.of(new Doubt.Characters(List.of(BACKSLASH)));
+        }
+        return List.of();
+    }
+
+    /** Lines of {@code key: value} without nesting are properties too, in which a backslash starts an escape. */
+    private static boolean mayBeProperties(Format format, List<Part> parts) {
+        List<Part.Kind> kinds = parts.stream().map(Part::kind).toList();
+        boolean isFlat = Collections.frequency(kinds, Part.Kind.MAPPING) == 1 && !kinds.contains(Part.Kind.SEQUENCE);
+        return format == Format.YAML && isFlat;
     }
 
     /** {@code 30} may become {@code 30s}, but a password must not become null or a number. */

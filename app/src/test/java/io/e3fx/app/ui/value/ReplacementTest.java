@@ -91,6 +91,8 @@ class ReplacementTest {
                     pw: old                     | old         | *x         | * Broken
                     pw: old                     | old         | "old"      | " Misread
                     pw: "old"                   | old         | a\\tb      | \\ Misread
+                    db.user: app¶db.pw: old     | old         | a@b\\t     | \\
+                    db:¶  pw: old               | old         | a@b\\t     | ``
                     pw: p&ss                    | p&ss        | &pss       | Misread
                     pw: old                     | old         | null       | Misread
                     pw: old                     | old         | 012345     | Misread

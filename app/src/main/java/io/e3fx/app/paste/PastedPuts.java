@@ -76,22 +76,33 @@ public final class PastedPuts {
                 }
             }
         }
-        int unfollowed = Math.min(script.reader.unfollowedLine(), otherTargetLine);
-        String why = unfollowed == script.reader.unfollowedLine() ? "puts.unfollowed" : "puts.otherTarget";
-        lines.stream()
-                .filter(line -> line.first() == unfollowed)
-                .forEach(line -> losses.add(
-                        Loss.UNFOLLOWED, texts.get(why, String.valueOf(unfollowed), excerpt(line), keys.size())));
+        Optional<String> doubt = describeDoubt(script.reader, lines);
+        doubt.ifPresent(text -> losses.add(Loss.UNFOLLOWED, text));
         List<FileEntry> entries = new ArrayList<>();
         keys.forEach((key, values) -> {
             entries.add(new FileEntry(Bytes.of(key), Bytes.of(values.getLast().text()), Optional.empty()));
-            reportRepeated(key, values, unfollowed == ScriptReader.NO_LINE);
+            reportRepeated(key, values, doubt.isEmpty());
         });
         otherPlaces.forEach(place -> losses.add(Loss.OTHER_ADDRESS, shorten(place)));
         if (hasOtherApi) {
             losses.add(Loss.OTHER_API, isV2 ? "v3" : "v2");
         }
         return new ImportSource.Parsed(entries, losses.losses());
+    }
+
+    /** Returns why the text is not plain; empty if it is. */
+    private Optional<String> describeDoubt(ScriptReader reader, List<Line> lines) {
+        int unfollowed = Math.min(reader.unfollowedLine(), otherTargetLine);
+        if (unfollowed == ScriptReader.NO_LINE) {
+            return reader.firstDefault()
+                    .filter(_ -> !keys.isEmpty())
+                    .map(taken -> texts.get("puts.default", String.valueOf(taken.line()), shorten(taken.variable())));
+        }
+        String why = unfollowed == reader.unfollowedLine() ? "puts.unfollowed" : "puts.otherTarget";
+        return lines.stream()
+                .filter(line -> line.first() == unfollowed)
+                .findFirst()
+                .map(line -> texts.get(why, String.valueOf(unfollowed), excerpt(line), keys.size()));
     }
 
     private void take(Write.Put put, Line line) throws InvalidFileException {

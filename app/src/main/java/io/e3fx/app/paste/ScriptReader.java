@@ -21,6 +21,9 @@ final class ScriptReader {
 
     static final int NO_LINE = Integer.MAX_VALUE;
 
+    /** A default, as in {@code ${NAME:-a}}, that applies only if the shell around the text lacks the variable. */
+    record Default(int line, String variable) {}
+
     private enum Status {
         SUCCEEDS,
         MAY_FAIL
@@ -63,6 +66,7 @@ final class ScriptReader {
 
     private int line;
     private int unfollowedLine = NO_LINE;
+    private Optional<Default> firstDefault = Optional.empty();
 
     /** The first line that is plain only if no put follows it, such as {@code exit} or a condition. */
     private int finalLine = NO_LINE;
@@ -77,6 +81,10 @@ final class ScriptReader {
     /** Returns the number of the first line that is not plain, or {@link #NO_LINE}. */
     int unfollowedLine() {
         return unfollowedLine;
+    }
+
+    Optional<Default> firstDefault() {
+        return firstDefault;
     }
 
     void unfollow(int number) {
@@ -108,6 +116,9 @@ final class ScriptReader {
         int start = text.position();
         int earlierWrites = writes.size();
         Statement statement = text.next(shell::value);
+        if (firstDefault.isEmpty()) {
+            firstDefault = text.assumedUnset().map(variable -> new Default(line, variable));
+        }
         boolean isCondition = readEnd(statement.end(), text);
         if (hasActivePart(statement)) {
             unfollow(line);

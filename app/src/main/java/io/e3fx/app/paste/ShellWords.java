@@ -69,6 +69,7 @@ public final class ShellWords {
     private List<Word> words = new ArrayList<>();
     private Optional<Word> input = Optional.empty();
     private String promptHost = "";
+    private Optional<String> assumedUnset = Optional.empty();
     private boolean isExact;
     private boolean keepsPaths;
     private boolean isCmd;
@@ -131,6 +132,11 @@ public final class ShellWords {
         return promptHost;
     }
 
+    /** Returns a variable without a known value whose default the last statement has taken. */
+    Optional<String> assumedUnset() {
+        return assumedUnset;
+    }
+
     /** Returns the text that has been read since a position. */
     String since(int start) {
         return text.substring(start, position);
@@ -163,6 +169,7 @@ public final class ShellWords {
     /** Reads the next statement, which may have no words, and replaces the given variables in it. */
     Statement next(Function<String, @Nullable Word> known) throws UnsupportedSyntaxException {
         variables = known;
+        assumedUnset = Optional.empty();
         words = new ArrayList<>();
         input = Optional.empty();
         isRedirected = false;
@@ -343,6 +350,9 @@ public final class ShellWords {
             String name = variable.group(1) != null ? variable.group(1) : variable.group(2);
             Word value = name == null ? null : valueOf(name);
             if (isExact && takeDefault(variable.group(), value, isQuoted)) {
+                if (value == null) {
+                    assumedUnset = Optional.ofNullable(name);
+                }
                 return;
             }
             // An empty variable may have a default, as in ${A:-b}.
@@ -532,6 +542,7 @@ public final class ShellWords {
         body.expandedChars = expandedChars;
         body.expandUntil("");
         expandedChars = body.expandedChars;
+        assumedUnset = assumedUnset.or(body::assumedUnset);
         return new Word(body.word.toString());
     }
 

@@ -99,7 +99,7 @@ class PastedPutsBashTest {
         }
     }
 
-    /** Returns the number of keys that are selected at first. */
+    /** Returns the number of keys that are selected at first, or only wait for their defaults to be confirmed. */
     private int check(long seed, SoftAssertions softly) throws Exception {
         String script = RandomScript.of(seed);
         ImportSource.Parsed parsed =
@@ -108,7 +108,9 @@ class PastedPutsBashTest {
         parsed.entries()
                 .forEach(key -> offered.put(key.name().text(), key.value().text()));
         List<Call> calls = calls(seed);
-        boolean isPlain = parsed.losses().count(Loss.UNFOLLOWED) == 0;
+        // Bash runs without variables here, so the defaults, which the user has to confirm, must be right too.
+        boolean isPlain = parsed.losses().names().getOrDefault(Loss.UNFOLLOWED, List.of()).stream()
+                .allMatch(doubt -> doubt.contains("takes the default of"));
         Map<String, String> selected = isPlain ? offered : Map.of();
         Map<String, String> left = left(calls, parsed.losses().count(Loss.OTHER_ADDRESS) == 0);
         selected.forEach((key, value) -> softly.assertThat(value)

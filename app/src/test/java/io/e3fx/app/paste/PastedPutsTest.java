@@ -109,6 +109,29 @@ class PastedPutsTest {
                 .containsPattern("^lines? 3 ");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "etcdctl put ${NAME:-k} v",
+                "etcdctl put k \"${NAME-v}\"",
+                "V=${NAME:-\"v\"}\netcdctl put k $V",
+                "E=; etcdctl put k ${E:-v}${NAME:-}"
+            })
+    void listsAPutWithADefaultAndNamesTheDoubt(String lines) throws Exception {
+        var found = read("etcdctl put a 1\n" + lines);
+
+        assertThat(keys(found)).containsExactly("a=1", "k=v");
+        assertThat(losses(found, Loss.UNFOLLOWED)).singleElement().asString().contains("Line 2 ", "default of NAME");
+    }
+
+    @Test
+    void doubtsADefaultInAHereDocument() throws Exception {
+        var found = read("etcdctl put k <<EOF\n${NAME:-v}\nEOF");
+
+        assertThat(keys(found)).containsExactly("k=v\n");
+        assertThat(losses(found, Loss.UNFOLLOWED)).singleElement().asString().contains("default of NAME");
+    }
+
     @Test
     void leavesNothingToDecideWithoutAListedPut() throws InvalidFileException {
         assertThat(losses(read("put() { e \"$1\" \"$2\"; }\nput a 1"), Loss.UNFOLLOWED))
@@ -153,7 +176,7 @@ class PastedPutsTest {
                 "ls /etc/shop || true\netcdctl put k 'a > b'",
                 "export A=1 && echo start && etcdctl put k 'a > b'",
                 "    time sudo etcdctl put k 'a > b'",
-                "V=${V:-\"a > b\"}\netcdctl put ${K:-k} \"$V\"",
+                "K=\netcdctl put ${K:-k} 'a > b'",
                 "K=x\nK=k\netcdctl put ${K:-other} 'a > b'",
                 "declare -rx K=k\netcdctl put $K 'a > b'",
                 "sh -c \"etcdctl put k 'a > b'\" || exit 1",

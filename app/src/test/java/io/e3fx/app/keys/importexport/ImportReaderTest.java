@@ -48,6 +48,7 @@ class ImportReaderTest {
                 arguments(CSV, "key,value\na/b,etcdctl put c d"),
                 arguments(YAML, "a:\n  b: curl -f x\n  c: put it here\n"),
                 arguments(YAML, "a: 1\nb: c=d\n"),
+                arguments(YAML, "check: |\n  curl -f x\ntools:\n  curl: 8\n"),
                 arguments(ENV, "# db\r\nHOST=db\r\n\r\nPORT = 1\r\nURL=http://a/?b=c#d"),
                 arguments(ENV, "export HOST=\"a b\" # first\nDIR=C:\\new"),
                 arguments(ENV, "NOTE=Error: try again"),
@@ -81,6 +82,9 @@ class ImportReaderTest {
                 arguments("A=1\nB='open", "2 | Properties: B = 'open | .env: an error"),
                 arguments("A=1\nB=`a`", "2 | Properties: B = `a` | .env: an error"),
                 arguments("Run:\n    etcdctl put a 1\n", "1 | Commands: a = 1 | YAML: Run = etcdctl put a 1"),
+                arguments("Run:\r\n\r\n  $ curl -XPUT h/a", "1 | YAML: Run = $ curl -XPUT h/a | Commands: no key"),
+                arguments("Check:\n  etcdctl get a", "1 | YAML: Check = etcdctl get a | Commands: no key"),
+                arguments("Set:\n  A=1\n  B=2", "1 | YAML: Set = A=1 B=2 | .env: an error"),
                 arguments("Run:\n  put a 1", "1 | Commands: a = 1 | YAML: Run = put a 1"),
                 arguments("Run:\n  etcdctl put a $X", "1 | YAML: Run = etcdctl put a $X | Commands: no key"),
                 arguments("a:\n  b: |-\n    etcdctl put c d\n", "2 | YAML: a/b = etcdctl put c d | Commands: c = d"),
@@ -120,6 +124,7 @@ class ImportReaderTest {
                 "key,value~a | CELLS",
                 "[db]~host=a | UNKNOWN_TEXT",
                 "a=Error: x~b: y | UNKNOWN_TEXT",
+                "curl -H 'Accept: a' h/v2/keys | UNKNOWN_TEXT",
                 "hello | UNKNOWN_TEXT"
             })
     void explainsATextThatNoReaderAccepts(String lines, String fault) {

@@ -121,8 +121,7 @@ final class PropertiesFile {
             if (QUOTED.matcher(value).matches() && entry.charAt(entry.length() - 3) != '\\') {
                 entries.addLoss(Loss.QUOTES, name);
             }
-            // An entry that is exactly as an export writes it has no backslash that was meant literally.
-            if (entry.contains("\\") && !entry.equals(line(name, value))) {
+            if (entry.contains("\\")) {
                 reportBackslashes(entry, name, value, entries);
             }
         }
@@ -150,7 +149,8 @@ final class PropertiesFile {
     }
 
     /** Reports the backslashes that the author may have meant literally. */
-    private static void reportBackslashes(String entry, String name, String value, EntryCollector entries) {
+    private static void reportBackslashes(String entry, String name, String value, EntryCollector entries)
+            throws IOException {
         long spacesToEscape = count(' ', name) + (value.startsWith(" ") ? 1 : 0);
         Set<String> dropped = new LinkedHashSet<>();
         boolean hasControlEscape = false;
@@ -171,7 +171,8 @@ final class PropertiesFile {
                 dropped.add("\\" + Character.toString(escaped));
             }
         }
-        if (!dropped.isEmpty()) {
+        // An export escapes a closing quote on purpose. But its line break looks like a hand-written CORP\nick.
+        if (!dropped.isEmpty() && !entry.equals(line(name, value))) {
             entries.addLoss(Loss.BACKSLASHES, name + " (" + String.join(" ", dropped) + ")");
         }
         if (hasControlEscape) {

@@ -19,6 +19,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Finds the formats that a text without a file name can have, by running the readers of the import on it and comparing
@@ -31,6 +32,15 @@ public final class TextReaders {
     public interface Commands {
         ImportSource.Parsed read() throws InvalidFileException;
     }
+
+    /** The programs with which people call etcd. */
+    private static final Pattern PROGRAM = Pattern.compile("(?:(?:etcdctl|\\bcurl)(?:\\.exe)?|e3fx ctl) ");
+
+    /** YAML takes the lines below a heading for its value, whatever they are. */
+    private static final String HEADING = ":[ \\t\\r]*+\\n\\s*+";
+
+    private static final Pattern COMMAND_BELOW_HEADING = Pattern.compile(HEADING + "(?:\\$ )?(?:sudo )?" + PROGRAM);
+    private static final Pattern ASSIGNMENT_BELOW_HEADING = Pattern.compile(HEADING + "(?:export )?[\\w./-]++ ?=");
 
     private final String content;
     private final TextFile text;
@@ -100,8 +110,12 @@ public final class TextReaders {
             formats.add(CSV);
         }
         boolean hasBarePutsBelowHeading = formats.contains(YAML) && content.contains("put ") && isPlainScript();
-        if (mayBeCommands() || hasBarePutsBelowHeading) {
+        boolean hasOtherCommandBelowHeading = formats.contains(YAML) && contains(COMMAND_BELOW_HEADING);
+        if (mayBeCommands() || hasBarePutsBelowHeading || hasOtherCommandBelowHeading) {
             formats.add(isPlainScript() ? 0 : formats.size(), COMMANDS);
+        }
+        if (formats.equals(List.of(YAML)) && contains(ASSIGNMENT_BELOW_HEADING)) {
+            formats.add(ENV);
         }
         return formats;
     }
@@ -136,6 +150,10 @@ public final class TextReaders {
         return as(YAML).givesKeys() && !as(YAML).hasName(name -> name.contains("=") || namesProgram(name));
     }
 
+    private boolean contains(Pattern pattern) {
+        return pattern.matcher(content).find();
+    }
+
     private boolean mayBeCommands() {
         // The reader also takes "put" without its program, which is a word of English too.
         if (!content.contains("etcdctl") && !content.contains("e3fx ctl")) {
@@ -153,7 +171,7 @@ public final class TextReaders {
     }
 
     private static boolean namesProgram(String name) {
-        return name.contains("etcdctl ") || name.contains("etcdctl.exe ") || name.contains("e3fx ctl ");
+        return PROGRAM.matcher(name).find();
     }
 
     /** Only chooses a message: the reader of the result rejects the text, or finds no key in it. */

@@ -266,10 +266,10 @@ class KeyFilesTest {
                         new FileEntry("DOUBLED", "C:\\new"),
                         new FileEntry("SINGLE", "C:\\new"));
         assertThat(variables.losses().names()).isEqualTo(Map.of(Loss.ESCAPES, List.of("DIR")));
-        assertThat(read("x.properties", "dir=C:\\temp\nuser = CORP\\tom\ndoubled=C:\\\\new\nexported=a\\nb\n")
+        assertThat(read("x.properties", "dir=C:\\temp\nuser=CORP\\tom\ndoubled=C:\\\\new\nadmin=CORP\\nick\n")
                         .losses()
                         .names())
-                .isEqualTo(Map.of(Loss.ESCAPES, List.of("dir", "user")));
+                .isEqualTo(Map.of(Loss.ESCAPES, List.of("dir", "user", "admin")));
     }
 
     @Test

@@ -206,9 +206,19 @@ class RoundTripTest {
             assertThat(sorted(read.entries()))
                     .as("seed %d: %s", seed, text)
                     .isEqualTo(sorted(withTtls(fitted.entries(), format)));
-            assertThat(read.losses()).isEqualTo(Losses.NONE);
+            if (format == FileFormat.PROPERTIES && hasControlEscape(fitted.entries())) {
+                assertThat(read.losses().names()).containsOnlyKeys(Loss.ESCAPES);
+            } else {
+                assertThat(read.losses()).isEqualTo(Losses.NONE);
+            }
             assertOnlyReportedLosses(entries, fitted, format, seed);
         }
+    }
+
+    private static boolean hasControlEscape(List<FileEntry> entries) {
+        return entries.stream()
+                .map(entry -> entry.name().text() + entry.value().text())
+                .anyMatch(text -> text.matches("(?s).*[\\t\\n\\r\\f].*"));
     }
 
     /** The app and the command must both arrive at the keys that were exported, unless the export reports a loss. */

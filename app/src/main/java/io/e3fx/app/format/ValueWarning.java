@@ -40,7 +40,9 @@ public sealed interface ValueWarning {
             if (!Protobuf.isText(old) || !Protobuf.hasStringField(old)) {
                 return Optional.empty();
             }
-            boolean isIntact = Protobuf.hasStringField(ByteString.copyFrom(value.toArray()));
+            // The end of a string that has grown may parse as a further field.
+            ByteString now = ByteString.copyFrom(value.toArray());
+            boolean isIntact = Protobuf.fieldNumbers(now).equals(Protobuf.fieldNumbers(old));
             return isIntact ? Optional.empty() : Optional.of(new BrokenMessage());
         }
     }

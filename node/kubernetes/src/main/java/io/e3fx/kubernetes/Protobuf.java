@@ -48,6 +48,16 @@ public final class Protobuf {
         }
     }
 
+    /** The numbers of the message's fields in stored order; empty if it is malformed or too large. */
+    public static List<Integer> fieldNumbers(ByteString bytes) {
+        try {
+            List<Wire.Field> fields = new Wire().fields(bytes).orElse(List.of());
+            return fields.stream().map(Wire.Field::number).toList();
+        } catch (UndecodableException _) {
+            return List.of();
+        }
+    }
+
     /** The message as YAML; empty if it is malformed or too large. */
     public static Optional<String> yaml(ByteString value) {
         try {

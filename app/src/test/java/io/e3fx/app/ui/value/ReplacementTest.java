@@ -3,6 +3,7 @@ package io.e3fx.app.ui.value;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.format.ValueWarning.BrokenMessage;
 import io.e3fx.app.ui.text.TimedPattern.Case;
 import io.e3fx.app.ui.text.TimedPattern.Kind;
 import io.e3fx.app.ui.value.Replacement.Reason;
@@ -134,6 +135,13 @@ class ReplacementTest {
         assertThat(doubts(words("old", "a@b"), xml)).isEmpty();
         assertThat(doubts(words("1", "x"), "[".repeat(300) + "1" + "]".repeat(300)))
                 .isEqualTo("Unchecked");
+    }
+
+    @Test
+    void protobufStringThatOverflowsIntoAFieldIsBroken() {
+        Bytes message = Bytes.of("B\tdb.a:2181");
+        assertThat(BrokenMessage.of(message, Bytes.of("B\tdb.abc:2181"))).isPresent();
+        assertThat(BrokenMessage.of(message, Bytes.of("B\tdb.b:2181"))).isEmpty();
     }
 
     private static String doubts(Replacement replacement, String value) {

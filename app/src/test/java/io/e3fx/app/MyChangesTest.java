@@ -163,6 +163,22 @@ class MyChangesTest extends KitWindow {
         assertThat(values().keySet()).containsAll(jobs).containsAll(added);
     }
 
+    @Test
+    void deleteThatKeptANewerKeyDoesNotReadAsUnfinished() {
+        put("/jobs/a", "done");
+        put("/jobs/b", "done");
+        connect();
+        driver.reveal("/jobs");
+        driver.choose(AppCommand.DELETE);
+        driver.expect("the count", () -> driver.isUsable("#dialog-action"));
+        put("/jobs/new", "theirs");
+        driver.click("#dialog-action");
+        driver.open("changes");
+
+        driver.expect("the state", () -> driver.shows("1 kept"));
+        assertThat(values()).containsOnlyKeys("/jobs/new");
+    }
+
     private void deleteJobsBesideAService() {
         driver.expect("its row", () -> driver.isInTree("/jobs"));
         driver.reveal("/jobs");

@@ -85,6 +85,10 @@ public final class ChangeTexts {
         return texts.get("changes.state.part", doneCount, totalCount);
     }
 
+    String kept(int keyCount) {
+        return texts.get("changes.state.kept", keyCount);
+    }
+
     String progress(Task.State.Running task) {
         if (task.isCancelling()) {
             return texts.get("tasks.ending");

@@ -158,13 +158,22 @@ final class ChangesViewModel {
         boolean isComplete =
                 report.filter(found -> found.end() == TaskReport.End.COMPLETE).isPresent();
         if (isComplete && change.outcome() == ChangeResult.Outcome.PARTIAL) {
-            return texts.part(
-                    change.keyCount(), change.keyCount() + change.left().count());
+            return stateWithLeftKeys(change);
         }
         if (outcome == ChangeResult.Outcome.PARTIAL && report.isPresent()) {
             return texts.part(report.get());
         }
         return outcome == ChangeResult.Outcome.APPLIED ? "" : lines.outcome(outcome);
+    }
+
+    /** A delete promises to keep newer keys, so they are no part of its work. */
+    private String stateWithLeftKeys(ChangeRecord change) {
+        int leftCount = change.left().count();
+        boolean keptAll = leftCount > 0 && leftCount == change.left().keptCount();
+        if (change.kind() == ChangeKind.DELETE && keptAll) {
+            return texts.kept(leftCount);
+        }
+        return texts.part(change.keyCount(), change.keyCount() + leftCount);
     }
 
     Optional<JournalEntry> entry(ChangeId id) {

@@ -93,7 +93,12 @@ public final class Excerpts {
         while (to < text.length() && isOfWord(text.charAt(to))) {
             to++;
         }
-        return (from > 0 ? "\u2026" : "") + text.substring(from, to) + (to < text.length() ? "\u2026" : "");
+        return omitted(text.substring(0, from)) + text.substring(from, to) + omitted(text.substring(to));
+    }
+
+    /** An ellipsis in place of one character, such as a quote, would only suggest that there is more. */
+    private static String omitted(String text) {
+        return text.length() > 1 ? "\u2026" : text;
     }
 
     /** Returns where the end that both excerpts share begins. They may have been cut at different places in it. */

@@ -40,6 +40,14 @@ class ChangeTextTest {
     }
 
     @Test
+    void briefTextOfAWholeStringHasNoEllipses() {
+        var values =
+                new ChangeSummaries.Values(Bytes.of("{\"host\":\"prod.db\"}"), Bytes.of("{\"host\":\"staging.db\"}"));
+
+        assertThat(ChangeText.brief(values, Texts.load())).isEqualTo("host: \"prod.db\" → \"staging.db\"");
+    }
+
+    @Test
     void describesLines() {
         assertThat(summary("a:\n  b: true\nc: 1\n", "a:\n  b: false\nc: 1\nd: 2\n"))
                 .isEqualTo("line 2: b: true → b: false; line 4: added d: 2");

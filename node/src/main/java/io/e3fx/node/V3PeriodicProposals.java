@@ -1,5 +1,6 @@
 package io.e3fx.node;
 
+import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.Consensus;
 import io.e3fx.node.machine.DataFormat;
@@ -74,7 +75,7 @@ final class V3PeriodicProposals {
         leaseTick.run();
         Keyspace keyspace = state.v3().keyspace();
         long nanos = nanoTime.getAsLong();
-        OptionalLong compactRevision = compaction.dueRevision(state.v3(), state.v3QuotaBytes(), nanos);
+        OptionalLong compactRevision = compaction.dueRevision(state.v3(), knownQuotaBytes(state), nanos);
         if (proposed.isDone()) {
             next(state, role, compactRevision).ifPresent(command -> proposed = consensus.propose(command));
         }
@@ -84,6 +85,14 @@ final class V3PeriodicProposals {
         }
         boolean isGrowing = compaction.dependsOnSize() && nanos - writtenNanos < BURST.toNanos();
         return role == Leadership.Role.LEADER && (isGrowing || keyspace.needsSweep());
+    }
+
+    /** Until a member has published its capacity, the quota is a small default, which a restored history can exceed. */
+    private static long knownQuotaBytes(State state) {
+        if (state.membership().members().stream().noneMatch(ClusterMember::hasPublished)) {
+            return Long.MAX_VALUE;
+        }
+        return state.v3QuotaBytes();
     }
 
     private Optional<Command<?>> next(State state, Leadership.Role role, OptionalLong compactRevision) {

@@ -2,6 +2,7 @@ package io.e3fx.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
 import io.e3fx.node.cluster.Membership;
@@ -60,6 +61,24 @@ class V3PeriodicProposalsTest {
         Applied swept = consensus.applied();
         periodic.tick(Role.LEADER);
         assertThat(consensus.applied()).isSameAs(swept);
+    }
+
+    @Test
+    void keepsRestoredHistoryUntilTheCapacityIsKnown() {
+        propose(new Command.RaiseFormat(DataFormat.TWO, Instant.EPOCH));
+        V3PeriodicProposals periodic = periodic(0, new Retention.WithinQuota(new Retention.Everything()));
+        V3Request<?> put = new V3Request.Put(ByteString.of("a"), ByteString.of("v".repeat(1 << 20)), 0, Set.of());
+        for (int i = 0; i < 10; i++) {
+            propose(new Command.V3Operation<>(put, Instant.EPOCH));
+        }
+
+        periodic.tick(Role.LEADER);
+        assertThat(store().keyspace().compactedRevision()).isEqualTo(-1);
+
+        List<MemberUrl> urls = List.of(new MemberUrl("http://h:2"));
+        propose(new Command.Publish(SELF, "a", urls, new DataId(1), 16 << 20, Instant.EPOCH));
+        periodic.tick(Role.LEADER);
+        assertThat(store().keyspace().compactedRevision()).isPositive();
     }
 
     private V3PeriodicProposals periodic(long quotaBytes, Retention retention) {

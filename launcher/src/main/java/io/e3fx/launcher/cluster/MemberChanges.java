@@ -179,17 +179,34 @@ final class MemberChanges {
             String name = newName(record, wanted);
             requireNoOtherChange(record, name);
             require(MembershipChange.ADD, name);
+            List<Member> external = cluster.layout().external();
             register(name, isLearner ? Origin.LEARNER : Origin.JOINED);
+            boolean needsPromotion =
+                    !isLearner && hasLearnerAt(external, cluster.layout().member(name));
+            if (needsPromotion) {
+                cluster.updateEntry(cluster.record().entry(name).joining(true));
+            }
             try {
                 join(name);
             } catch (MemberList.NotAcceptedException e) {
                 cluster.removeEntry(name);
                 throw new ClusterException(e.message(), e);
             }
+            if (needsPromotion) {
+                var _ = promote(name);
+            }
             return name;
         } finally {
             changeLock.unlock();
         }
+    }
+
+    /** Whether another client has added a learner at the new member's peer URL. The new member starts as that learner. */
+    private static boolean hasLearnerAt(List<Member> external, MemberLayout member) {
+        return external.stream()
+                .filter(Member::isUnstarted)
+                .filter(Member::isLearner)
+                .anyMatch(learner -> learner.peerUrls().contains(member.peerUrl()));
     }
 
     /**

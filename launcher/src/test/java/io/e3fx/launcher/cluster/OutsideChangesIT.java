@@ -145,6 +145,30 @@ class OutsideChangesIT {
         }
     }
 
+    @Test
+    void addMakesVoterOfLearnerThatWaitsAtItsPeerUrl() throws Exception {
+        Path folder = ClusterFixture.prepare(home.resolve("clusters").resolve("default"), 1);
+        try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
+            cluster.start();
+            cluster.awaitReady(TIMEOUT);
+            MemberLayout first = cluster.layout().member("etcd1");
+            int peerPort = ClusterSpec.portsForNewMember(cluster.record().ports(), "etcd2")
+                    .peerPort();
+            etcdctl(first, "member", "add", "etcd2", "--learner", "--peer-urls=http://127.0.0.1:" + peerPort);
+            ClusterFixture.await(
+                    "the addition", TIMEOUT, () -> !cluster.layout().external().isEmpty());
+
+            run(0, "add");
+
+            assertThat(run(0, "etcdctl", "--endpoints=" + first.endpoint(), "member", "list")
+                            .lines())
+                    .filteredOn(line -> line.contains(", started, etcd2,"))
+                    .singleElement()
+                    .asString()
+                    .endsWith(", false");
+        }
+    }
+
     private static String id(MemberLayout member) throws InterruptedException {
         return MemberAdmin.of(member).raft().orElseThrow().memberId();
     }

@@ -504,10 +504,37 @@ class MyChangesTest extends KitWindow {
         assertThat(get("/motd")).isEqualTo("hello");
     }
 
+    @Test
+    void selectsNothingIfAnOldLineDoesNotSayWhetherItPutOrDeleted() throws Throwable {
+        // The cluster was restored, and has another client's delete at the revision of the logged import.
+        put("/motd", "hello");
+        cluster.delete("/motd");
+        importKeys(List.of("/a"));
+        restartWithLog("""
+                e3fx changes 1
+                2027-01-05T14:05:59Z\t\tV3\tIMPORT\td372c7c3f031d79b from 3, 1 in "/": "motd"; \t1\t3\tAPPLIED
+                """);
+        driver.open("changes");
+        driver.click("#changeLog-ALL");
+        driver.click("#changes-table");
+        driver.press(KeyCode.HOME);
+
+        driver.click("#changes-restore");
+        driver.expect("the preview", () -> driver.shows("Recreate 1 that it deleted"));
+
+        assertThat(driver.shows("Restore 1 key")).isFalse();
+        assertThat(driver.showsPartly("does not say which keys were put")).isTrue();
+        driver.click("#differences-CREATE");
+        driver.click("Restore 1 key");
+        assertThat(get("/motd")).isEqualTo("hello");
+    }
+
     /** Replaces the log with a recorded one, as if that had been written through this connection. */
     private void restartWithFormat1(String resource) throws Throwable {
-        String recorded =
-                Files.readString(Path.of(getClass().getResource(resource).toURI()));
+        restartWithLog(Files.readString(Path.of(getClass().getResource(resource).toURI())));
+    }
+
+    private void restartWithLog(String recorded) throws Throwable {
         String clusterId =
                 driver.workspace().cluster().session().etcdClusterId().orElseThrow();
         restart(() -> {

@@ -81,11 +81,13 @@ final class ChangeSide implements ComparisonSide {
     @Override
     public Optional<PreviewDialog.Source> source(TreePlanner planner, String directory, Scope scope) {
         String since = ui.text("writtenSince");
+        String uncertain = ui.text("uncertain");
         return Optional.of(progress -> {
             TreePlanner.Reversal found = planner.withProgress(progress).compareBefore(written);
             Map<Integer, String> notes =
                     found.writtenSince().stream().boxed().collect(Collectors.toMap(row -> row, _ -> since));
-            return new Preview(found.differences(), "", notes, found.writtenSince());
+            Preview preview = new Preview(found.differences(), "", notes, found.writtenSince());
+            return written.tellsPutsFromDeletes() ? preview : preview.unselected(uncertain);
         });
     }
 

@@ -20,14 +20,16 @@ import java.util.stream.Stream;
  * @param note what the user should know about the source; may be empty
  * @param rowNotes what the user should know about single rows
  * @param doubtful the rows that the source does not vouch for. They form a group that is cleared at first.
- * @param sides present in a comparison, which describes its rows instead of ordering changes, and selects none of them
+ * @param sides present in a comparison, which describes its rows instead of ordering changes
+ * @param selectsNothing whether all rows are cleared at first
  */
 public record Preview(
         Differences differences,
         String note,
         Map<Integer, String> rowNotes,
         BitSet doubtful,
-        Optional<ComparedSides> sides) {
+        Optional<ComparedSides> sides,
+        boolean selectsNothing) {
     /** The rows that one check box selects. A row is in at most one group. */
     enum Group {
         CREATE,
@@ -47,22 +49,27 @@ public record Preview(
     }
 
     public Preview(Differences differences, String note, Map<Integer, String> rowNotes, BitSet doubtful) {
-        this(differences, note, rowNotes, doubtful, Optional.empty());
+        this(differences, note, rowNotes, doubtful, Optional.empty(), false);
     }
 
     public Preview comparing(ComparedSides both) {
-        return new Preview(differences, note, rowNotes, doubtful, Optional.of(both));
+        return new Preview(differences, note, rowNotes, doubtful, Optional.of(both), true);
+    }
+
+    /** Returns this preview with all rows cleared at first, and with the reason as its note. */
+    public Preview unselected(String reason) {
+        return new Preview(differences, reason, rowNotes, doubtful, sides, true);
     }
 
     Preview withEdits(Collection<ValueEdit> edits) {
-        return new Preview(differences.withEdits(edits), note, rowNotes, doubtful, sides);
+        return new Preview(differences.withEdits(edits), note, rowNotes, doubtful, sides, selectsNothing);
     }
 
     /** Returns the rows that are cleared at first. */
     BitSet optionalRows() {
         BitSet rows = differences.optionalRows();
         rows.or(doubtful);
-        if (sides.isPresent()) {
+        if (selectsNothing) {
             rows.set(0, differences.list().size());
         }
         return rows;

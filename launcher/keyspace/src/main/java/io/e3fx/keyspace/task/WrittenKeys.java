@@ -57,6 +57,11 @@ public record WrittenKeys(
         return named.size() == count;
     }
 
+    /** Whether it is known of each key if it was put or deleted. */
+    public boolean tellsPutsFromDeletes() {
+        return !writes.isEmpty() || types.size() == 1;
+    }
+
     /** Returns all keys, sorted, if the writes are known, and otherwise the named ones. */
     public List<Key> known() {
         return writes.isEmpty()

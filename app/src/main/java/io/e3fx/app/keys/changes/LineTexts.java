@@ -89,7 +89,8 @@ record LineTexts(Texts texts, char separator, boolean isLocal) {
         }
         if (change.keys().count() == 1) {
             String key = names(change.keys().named());
-            return change.subject().isEmpty() ? key : change.subject() + ": " + key;
+            boolean addsNothing = change.subject().isEmpty() || change.subject().equals(key);
+            return addsNothing ? key : change.subject() + ": " + key;
         }
         boolean needsCount = change.keyCount() > (OF_SELECTED_ROWS.contains(change.kind()) ? 0 : 1);
         return needsCount ? text("counted", change.keyCount(), change.subject()) : change.subject();

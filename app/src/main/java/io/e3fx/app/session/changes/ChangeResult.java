@@ -80,7 +80,8 @@ public record ChangeResult(
         if (report.doneCount() > 0) {
             return report.isAllDone() ? Outcome.APPLIED : Outcome.PARTIAL;
         }
-        return report.failures().isEmpty() ? Outcome.UNCHANGED : Outcome.FAILED;
+        boolean hasError = report.hasFailed() && !report.failures().isEmpty();
+        return hasError ? Outcome.FAILED : Outcome.UNCHANGED;
     }
 
     /** Returns this result with the names of what was changed. They never include a value or a password. */

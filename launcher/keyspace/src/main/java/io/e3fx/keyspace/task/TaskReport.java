@@ -59,12 +59,12 @@ public record TaskReport(
         return left;
     }
 
-    /** Whether the task has met an error, or has changed nothing that it was meant to. Keeping some keys is no failure. */
+    /** Whether the task has met an error, or has skipped keys and changed none. Keeping keys is no failure. */
     public boolean hasFailed() {
         if (isUncertain() || end == End.STOPPED || left.failedCount() > 0) {
             return true;
         }
-        return doneCount == 0 && left.count() > 0;
+        return doneCount == 0 && left.skippedCount() > 0;
     }
 
     public boolean isAllDone() {

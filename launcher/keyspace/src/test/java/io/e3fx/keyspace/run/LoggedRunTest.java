@@ -186,6 +186,19 @@ class LoggedRunTest {
     }
 
     @Test
+    void deleteThatKeepsAllItsKeysHasNotFailed() throws Exception {
+        Plan plan = delete();
+        for (String path : keys.paths()) {
+            keys.put(path, "changed");
+        }
+
+        TaskReport report = run(plan);
+
+        assertThat(report.left()).isEqualTo(new LeftKeys(201, 0, 0));
+        assertThat(report.hasFailed()).isFalse();
+    }
+
+    @Test
     void deleteWithAClearedKeyCountsAddedKeysToo() throws Exception {
         Plan plan =
                 DeleteCounter.preview(keys, delete().deletes(), _ -> {}).planWithout(BitSet.valueOf(new long[] {1}));

@@ -316,8 +316,7 @@ class MyChangesTest extends KitWindow {
         driver.choose(RequestsTool.RUN);
         driver.enter("#run-line", "lease revoke " + Lease.hexId(lease));
         driver.click("#dialog-action");
-        driver.settle();
-        driver.click("#dialog-action");
+        driver.click("Run lease revoke");
         driver.expect("the response", () -> driver.isUsable("#run-response"));
         driver.click("#dialog-cancel");
         driver.open("changes");

@@ -63,11 +63,28 @@ record LineTexts(Texts texts, char separator, boolean isLocal) {
         if (hasRoute) {
             return text("counted", count(change), change.subject());
         }
+        boolean namesUncounted = count(change) < keys.count();
+        if (namesUncounted) {
+            return text("counted", count(change), change.subject().isEmpty() ? directory(keys) : change.subject());
+        }
+        boolean isSubjectTheDirectory = directory(keys).equals(change.subject() + separator);
+        if (change.subject().isEmpty() || isSubjectTheDirectory) {
+            return countAndNames(change);
+        }
+        return countAndNames(change) + " (" + change.subject() + ")";
+    }
+
+    private String countAndNames(ChangeRecord change) {
+        WrittenKeys keys = change.keys();
         String names =
                 keys.named().stream().limit(FEW).map(key -> relative(key, keys)).collect(Collectors.joining(", "));
-        boolean namesAll = keys.namesAll() && keys.count() <= FEW;
-        return fields(
-                text("keysIn", count(change), directory(keys), namesAll ? names : names + ", …"), change.subject());
+        if (!keys.namesAll() || keys.count() > FEW) {
+            names += ", …";
+        }
+        if (keys.prefix().isEmpty()) {
+            return text("counted", count(change), names);
+        }
+        return text("keysIn", count(change), directory(keys), names);
     }
 
     private String relative(Key key, WrittenKeys keys) {
@@ -90,7 +107,9 @@ record LineTexts(Texts texts, char separator, boolean isLocal) {
         if (change.keys().count() == 1) {
             String key = names(change.keys().named());
             boolean addsNothing = change.subject().isEmpty() || change.subject().equals(key);
-            return addsNothing ? key : change.subject() + ": " + key;
+            String target = addsNothing ? key : change.subject() + ": " + key;
+            // A recursive v2 delete names only its directory.
+            return change.keyCount() > 1 ? text("counted", change.keyCount(), target) : target;
         }
         boolean needsCount = change.keyCount() > (OF_SELECTED_ROWS.contains(change.kind()) ? 0 : 1);
         return needsCount ? text("counted", change.keyCount(), change.subject()) : change.subject();

@@ -1,0 +1,58 @@
+package io.e3fx.app.keys.changes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.session.changes.ChangeKind;
+import io.e3fx.app.session.changes.ChangeRecord;
+import io.e3fx.app.session.changes.ChangeResult.Outcome;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.EventType;
+import io.e3fx.keyspace.task.ChangeId;
+import io.e3fx.keyspace.task.KeyWrite;
+import io.e3fx.keyspace.task.LeftKeys;
+import io.e3fx.keyspace.task.WrittenKeys;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.ResourceBundle;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LineTextsTest {
+
+    private final LineTexts texts =
+            new LineTexts(new Texts(ResourceBundle.getBundle("io.e3fx.app.messages", Locale.ROOT)), '/', false);
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DELETE | /jobs    | 2 | /jobs/a /jobs/c       | 2 keys in /jobs/: a, c
+            IMPORT | pay.json | 2 | /pay/host /pay/port   | 2 keys in /pay/: host, port (pay.json)
+            IMPORT | pay.json | 2 | host port             | 2 keys: host, port (pay.json)
+            DELETE | /q       | 2 | /q/a /q/sub /q/sub/b  | 2 keys: /q
+            DELETE | ''       | 3 | /queue                | 3 keys: /queue
+            DELETE | /q       | 0 | /q                    | /q
+            """)
+    void rowNamesOnlyKeysAsKeys(ChangeKind kind, String subject, int keyCount, String written, String row) {
+        WrittenKeys keys = WrittenKeys.of(Stream.of(written.split(" "))
+                .map(key -> KeyWrite.of(Key.of(key), EventType.DELETE, 7))
+                .toList());
+        ChangeRecord change = new ChangeRecord(
+                ChangeId.random(),
+                Instant.EPOCH,
+                "",
+                ApiVersion.V3,
+                kind,
+                subject,
+                false,
+                Outcome.APPLIED,
+                keyCount,
+                LeftKeys.NONE,
+                keys,
+                Optional.empty());
+
+        assertThat(texts.target(change)).isEqualTo(row);
+    }
+}

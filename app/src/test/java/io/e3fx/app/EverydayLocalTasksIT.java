@@ -142,8 +142,9 @@ class EverydayLocalTasksIT {
     void shrinksAClusterThatIsFullOfHistoryAndKeepsItsKeys() {
         createCluster();
         String v3 = known().endpoints().getFirst() + "/v3/kv/";
-        String value = "QUFB".repeat(1 << 17);
-        for (int i = 0; i < 32; i++) {
+        // Each write adds 1 MiB, so that only a status from after the last one shows 12 MiB.
+        String value = "QUFB".repeat((1 << 20) / 3);
+        for (int i = 0; i < 12; i++) {
             driver.post(v3 + "put", "{\"key\":\"YQ==\",\"value\":\"" + value + "\"}");
         }
         driver.put(greeting("default"), "kept");
@@ -156,7 +157,7 @@ class EverydayLocalTasksIT {
 
         driver.await(
                 "the result",
-                () -> driver.showsPartly("etcd1: 12 MiB → 385 KiB. The cluster’s files on disk: 12 MiB → "));
+                () -> driver.showsPartly("etcd1: 12 MiB → 1.0 MiB. The cluster’s files on disk: 12 MiB → "));
         assertThat(known().sizeBytes()).isLessThan(2 << 20);
         assertThat(driver.post(v3 + "range", "{\"key\":\"YQ==\"}")).contains(value);
         assertThat(driver.get(greeting("default"))).contains("kept");

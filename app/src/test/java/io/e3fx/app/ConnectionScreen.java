@@ -25,17 +25,17 @@ import org.testfx.api.FxRobot;
  * The controls of the main window or of one dialog. Like a user, it can operate only those that are visible and enabled.
  * Unlike {@link KitDriver}, it neither moves the pointer nor advances the clock, so that a held request does not time out.
  */
-record ConnectionScreen(FxRobot robot, Window window) {
+public record ConnectionScreen(FxRobot robot, Window window) {
 
-    boolean isShowing() {
+    public boolean isShowing() {
         return onFx(window::isShowing);
     }
 
-    boolean has(String query) {
+    public boolean has(String query) {
         return !usable(query).isEmpty();
     }
 
-    List<Node> usable(String query) {
+    public List<Node> usable(String query) {
         return onFx(() -> window.getScene().getRoot().lookupAll(query).stream()
                 .filter(node -> Driver.isShown(node) && !node.isDisabled())
                 .toList());
@@ -47,27 +47,27 @@ record ConnectionScreen(FxRobot robot, Window window) {
                 .orElseThrow(() -> new AssertionError(query + " cannot be used; the window shows " + labels()));
     }
 
-    List<String> labels() {
+    public List<String> labels() {
         return onFx(() -> usable(".label").stream()
                 .map(label -> ((Labeled) label).getText())
                 .toList());
     }
 
-    void click(String query) {
+    public void click(String query) {
         robot.interact(() -> ((ButtonBase) control(query)).fire());
     }
 
     /** Sends the events to the focused control. */
-    void send(Event... events) {
+    public void send(Event... events) {
         robot.interact(() -> Stream.of(events)
                 .forEach(event -> window.getScene().getFocusOwner().fireEvent(event)));
     }
 
-    String text(String field) {
+    public String text(String field) {
         return onFx(() -> ((TextField) control(field)).getText());
     }
 
-    void enter(String field, String text) {
+    public void enter(String field, String text) {
         onFx(() -> {
             TextField input = (TextField) control(field);
             input.replaceText(0, input.getLength(), text);
@@ -75,28 +75,28 @@ record ConnectionScreen(FxRobot robot, Window window) {
         });
     }
 
-    boolean isTicked(String box) {
+    public boolean isTicked(String box) {
         return onFx(() -> ((CheckBox) control(box)).isSelected());
     }
 
-    void tick(String box, boolean isTicked) {
+    public void tick(String box, boolean isTicked) {
         if (isTicked(box) != isTicked) {
             click(box);
         }
     }
 
     /** The text in the editor, if a key is open. */
-    Optional<String> value() {
+    public Optional<String> value() {
         return onFx(() -> usable("#value").stream().findFirst().map(editor ->
                 (String) editor.queryAccessibleAttribute(AccessibleAttribute.TEXT)));
     }
 
-    void choose(String menu, String label) {
+    public void choose(String menu, String label) {
         choose((MenuButton) control(menu), label);
     }
 
     /** Chooses an item in the menu of a saved connection on Home. */
-    void chooseInRow(String name, String label) {
+    public void chooseInRow(String name, String label) {
         Node row = onFx(() -> Stream.iterate(control("#connection-" + name), Node::getParent)
                 .filter(ClusterRow.class::isInstance)
                 .findFirst()
@@ -114,28 +114,28 @@ record ConnectionScreen(FxRobot robot, Window window) {
     }
 
     /** The tabs of clusters, without Home. */
-    List<Tab> tabs() {
+    public List<Tab> tabs() {
         return onFx(() -> pane().getTabs().stream().filter(Tab::isClosable).toList());
     }
 
-    Tab home() {
+    public Tab home() {
         return onFx(() -> pane().getTabs().getFirst());
     }
 
-    Tab selected() {
+    public Tab selected() {
         return onFx(() -> pane().getSelectionModel().getSelectedItem());
     }
 
-    void select(Tab tab) {
+    public void select(Tab tab) {
         robot.interact(() -> pane().getSelectionModel().select(tab));
     }
 
-    void close(Tab tab) {
+    public void close(Tab tab) {
         robot.interact(() -> Event.fireEvent(tab, new Event(Tab.TAB_CLOSE_REQUEST_EVENT)));
     }
 
     /** The tab's title, without the user that may precede a connection's name. */
-    static String title(Tab tab) {
+    public static String title(Tab tab) {
         return onFx(tab::getText).replaceFirst("^[^@]+@(?=[^:]+$)", "");
     }
 

@@ -66,7 +66,7 @@ public final class CuttableProxy implements AutoCloseable {
         this.serverPort = port;
     }
 
-    int port() {
+    public int port() {
         return front.getLocalPort();
     }
 
@@ -75,12 +75,12 @@ public final class CuttableProxy implements AutoCloseable {
     }
 
     /** Delays the bytes of new connections by half of this time in each direction. The bandwidth is unlimited. */
-    void setRoundTrip(Duration roundTrip) {
+    public void setRoundTrip(Duration roundTrip) {
         oneWay = roundTrip.dividedBy(2);
     }
 
     /** Returns how many bytes the proxy has read from the member. */
-    long responseBytes() {
+    public long responseBytes() {
         return responseBytes.get();
     }
 
@@ -123,28 +123,28 @@ public final class CuttableProxy implements AutoCloseable {
     }
 
     /** Closes new connections that do not start with the HTTP/2 preface, as a port that serves only gRPC does. */
-    void acceptOnlyHttp2() {
+    public void acceptOnlyHttp2() {
         isHttp2Only = true;
     }
 
     /** Discards all further bytes of the open connections without closing them, as a firewall does. */
-    void blackhole() {
+    public void blackhole() {
         blackholed.addAll(open);
     }
 
     /** Holds back the member's responses, or releases them. */
-    synchronized void holdResponses(boolean hold) {
+    public synchronized void holdResponses(boolean hold) {
         holdsResponses = hold;
         notifyAll();
     }
 
     /** Returns how many chunks of data the proxy has read from the member. */
-    synchronized int responseReads() {
+    public synchronized int responseReads() {
         return responseReads;
     }
 
     /** Accepts connections again. */
-    void restore() {
+    public void restore() {
         isCut = false;
     }
 

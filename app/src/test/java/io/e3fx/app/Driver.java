@@ -34,12 +34,13 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import javafx.util.Subscription;
 import org.testfx.api.FxRobot;
 
 /** Drives the window as a user would. */
-abstract class Driver {
+public abstract class Driver {
 
-    static final Duration DEADLINE = Duration.ofSeconds(20);
+    public static final Duration DEADLINE = Duration.ofSeconds(20);
 
     /** The maximum number of Tab presses to reach a control. A window that needs more would be unusable by keyboard. */
     private static final int MAX_TAB_STOPS = 80;
@@ -52,26 +53,31 @@ abstract class Driver {
         this.wiring = wiring;
     }
 
-    Workspace workspace() {
+    /** Starts the idle collector, which only the real app has by default. */
+    public Subscription collectWhenIdle() {
+        return FxExtension.onFx(() -> IdleCollector.start(wiring.window()::hasRunningTasks));
+    }
+
+    public Workspace workspace() {
         return FxExtension.onFx(() -> wiring.window().workspace().orElseThrow());
     }
 
     /** The window's services for the selected tab. */
-    PagesHost host() {
+    public PagesHost host() {
         TabPane tabs = robot.lookup(".clusters").query();
         return ((ClusterPages) tabs.getSelectionModel().getSelectedItem().getContent()).host();
     }
 
-    boolean hasWorkspace() {
+    public boolean hasWorkspace() {
         return FxExtension.onFx(() -> wiring.window().workspace().isPresent());
     }
 
     /** Fails unless an action's precondition becomes true on the FX thread. */
-    abstract void require(String what, Callable<Boolean> condition);
+    public abstract void require(String what, Callable<Boolean> condition);
 
-    abstract void requireLive(ApiVersion api);
+    public abstract void requireLive(ApiVersion api);
 
-    List<String> texts() {
+    public List<String> texts() {
         return FxExtension.onFx(() -> robot.lookup(".text").queryAllAs(Text.class).stream()
                 .filter(Driver::isShown)
                 .map(Text::getText)
@@ -79,27 +85,27 @@ abstract class Driver {
     }
 
     /** Waits until a control is visible and enabled, then clicks it. */
-    void click(String query) {
+    public void click(String query) {
         require(query + " can be clicked", () -> isUsable(query));
         robot.interact(() -> scrollTo(query));
         robot.clickOn(query);
     }
 
     /** Chooses an operation in the overview's Maintenance menu. */
-    void maintain(String action) {
+    public void maintain(String action) {
         require(action + " is enabled", () -> canMaintain(action));
         click("#maintenance-title");
         click("#maintenance-" + action);
     }
 
-    boolean canMaintain(String action) {
+    public boolean canMaintain(String action) {
         return FxExtension.onFx(() -> usable("#maintenance-title").stream()
                 .flatMap(menu -> ((MenuButton) menu).getItems().stream())
                 .anyMatch(item -> item.getId().equals("maintenance-" + action) && !item.isDisable()));
     }
 
     /** Scrolls the overview to the node, because not all of its panels fit on the test screen. */
-    void scrollTo(String query) {
+    public void scrollTo(String query) {
         if (count(".overview-body " + query) == 0) {
             return;
         }
@@ -114,26 +120,26 @@ abstract class Driver {
     }
 
     /** Opens the view with the given ID. It can be a page, a tool pane, or a section of the Cluster page. */
-    void open(String id) {
+    public void open(String id) {
         require("a cluster is shown", this::hasWorkspace);
         robot.interact(() -> ((ToolPanes) workspace().getCenter()).open(id));
     }
 
     /** Shows this keyspace in the selected tab. */
-    void switchTo(ApiVersion api) {
+    public void switchTo(ApiVersion api) {
         click("#api-" + api);
         requireLive(api);
     }
 
-    boolean isLive(ApiVersion api) {
+    public boolean isLive(ApiVersion api) {
         return hasWorkspace() && workspace().cluster().session().access().api() == api && shows("Live");
     }
 
-    boolean isUsable(String query) {
+    public boolean isUsable(String query) {
         return usable(query).isPresent();
     }
 
-    Optional<Node> usable(String query) {
+    public Optional<Node> usable(String query) {
         return FxExtension.onFx(() -> robot.lookup(query).queryAll().stream()
                 .filter(node -> isShown(node) && !node.isDisabled() && !isInDisabledMenuItem(node))
                 .findFirst());
@@ -148,14 +154,14 @@ abstract class Driver {
     }
 
     /** Whether a tree row or a label shows this text. */
-    boolean shows(String text) {
+    public boolean shows(String text) {
         return robot.lookup((Node node) ->
                         node instanceof Labeled labeled && text.equals(labeled.getText()) && isShown(node))
                 .tryQuery()
                 .isPresent();
     }
 
-    boolean showsPartly(String text) {
+    public boolean showsPartly(String text) {
         return robot.lookup((Node node) -> node instanceof Labeled labeled
                         && labeled.getText() != null
                         && labeled.getText().contains(text)
@@ -165,27 +171,27 @@ abstract class Driver {
     }
 
     /** The tree row or label that shows this text. */
-    Node label(String text) {
+    public Node label(String text) {
         return robot.lookup((Node node) ->
                         node instanceof Labeled labeled && text.equals(labeled.getText()) && isShown(node))
                 .query();
     }
 
-    int count(String query) {
+    public int count(String query) {
         return FxExtension.onFx(() -> (int)
                 robot.lookup(query).queryAll().stream().filter(Driver::isShown).count());
     }
 
-    boolean isInTree(String path) {
+    public boolean isInTree(String path) {
         return isInTree(TreePath.of(path));
     }
 
-    boolean isInTree(TreePath path) {
+    public boolean isInTree(TreePath path) {
         return workspace().keys().treeProperty().get().entry(path).isPresent();
     }
 
     /** The value of the open key; empty if there is none. */
-    String value() {
+    public String value() {
         return workspace()
                 .editor()
                 .stateProperty()
@@ -196,11 +202,11 @@ abstract class Driver {
                 .orElse("");
     }
 
-    void reveal(String path) {
+    public void reveal(String path) {
         reveal(TreePath.of(path));
     }
 
-    void reveal(TreePath path) {
+    public void reveal(TreePath path) {
         robot.interact(() -> {
             ((ToolPanes) workspace().getCenter()).showKeys();
             workspace().keys().reveal(path);
@@ -208,7 +214,7 @@ abstract class Driver {
     }
 
     /** All items of the menu bar, including those of submenus. */
-    List<MenuItem> menuItems() {
+    public List<MenuItem> menuItems() {
         return FxExtension.onFx(() -> robot.lookup(".menu-bar").queryAs(MenuBar.class).getMenus().stream()
                 .flatMap(Driver::leaves)
                 .toList());
@@ -218,7 +224,7 @@ abstract class Driver {
         return item instanceof Menu menu ? menu.getItems().stream().flatMap(Driver::leaves) : Stream.of(item);
     }
 
-    MenuItem menuItem(AppCommand command) {
+    public MenuItem menuItem(AppCommand command) {
         return menuItems().stream()
                 .filter(item -> Texts.load().get(command.textKey()).equals(item.getText()))
                 .findFirst()
@@ -226,18 +232,18 @@ abstract class Driver {
     }
 
     /** Selects a command in the menu bar. */
-    void choose(AppCommand command) {
+    public void choose(AppCommand command) {
         robot.interact(menuItem(command)::fire);
     }
 
     /** Previews a copy of the selection to the first cluster that is not the selected tab's. */
-    void copyToOtherCluster() {
+    public void copyToOtherCluster() {
         choose(AppCommand.COPY_TO);
         selectOtherCluster();
         click("#dialog-action");
     }
 
-    void selectOtherCluster() {
+    public void selectOtherCluster() {
         ShownCluster own = workspace().cluster();
         robot.interact(() -> {
             ComboBox<CopyDestination> clusters =
@@ -250,29 +256,29 @@ abstract class Driver {
     }
 
     /** Previews a copy of the selection to the cluster's other API. */
-    void copyToOtherApi() {
+    public void copyToOtherApi() {
         choose(AppCommand.COPY_TO);
         selectOtherApi();
         click("#dialog-action");
     }
 
-    void selectOtherApi() {
+    public void selectOtherApi() {
         robot.interact(() -> {
             ComboBox<?> apis = robot.lookup("#destination-api").queryComboBox();
             apis.getSelectionModel().select(1 - apis.getSelectionModel().getSelectedIndex());
         });
     }
 
-    FxRobot robot() {
+    public FxRobot robot() {
         return robot;
     }
 
-    void press(KeyCode... keys) {
+    public void press(KeyCode... keys) {
         robot.push(keys);
     }
 
     /** Types into the focused control, which may be in a dialog. */
-    void type(String text) {
+    public void type(String text) {
         robot.targetWindow(FxExtension.onFx(() -> Window.getWindows().stream()
                 .filter(window -> window instanceof Stage)
                 .toList()
@@ -281,17 +287,17 @@ abstract class Driver {
     }
 
     /** Tabs to a field and replaces its text. */
-    void enter(String field, String text) {
+    public void enter(String field, String text) {
         tabTo(field);
         robot.interact(() -> robot.lookup(field).queryTextInputControl().setText(text));
     }
 
-    boolean hasFocus(String query) {
+    public boolean hasFocus(String query) {
         return FxExtension.onFx(() -> robot.lookup(query).queryAll().stream().anyMatch(Node::isFocused));
     }
 
     /** Presses Tab until the control has the focus. Every control must be reachable this way. */
-    void tabTo(String query) {
+    public void tabTo(String query) {
         require(query + " can be used", () -> isUsable(query));
         for (int steps = 0; steps < MAX_TAB_STOPS && !hasFocus(query); steps++) {
             press(KeyCode.TAB);
@@ -302,7 +308,7 @@ abstract class Driver {
     }
 
     /** Quits the app as the window's close button does, and waits until everything it started has stopped. */
-    void close() throws InterruptedException {
+    public void close() throws InterruptedException {
         CountDownLatch closed = new CountDownLatch(1);
         FxExtension.onFx(() -> {
             wiring.close(closed::countDown);
@@ -315,9 +321,9 @@ abstract class Driver {
         }
     }
 
-    void whileClosing() {}
+    public void whileClosing() {}
 
-    static boolean isShown(Node node) {
+    public static boolean isShown(Node node) {
         for (Node above = node; above != null; above = above.getParent()) {
             if (!above.isVisible()) {
                 return false;

@@ -13,19 +13,19 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.input.KeyEvent;
 
 /** The steps that the window tests of the value editor share. */
-abstract class EditorWindow extends KitWindow {
+public abstract class EditorWindow extends KitWindow {
 
-    final void focusKey(String key) {
+    public final void focusKey(String key) {
         driver.reveal(key);
         run(AppCommand.FOCUS_EDITOR);
     }
 
-    final void run(AppCommand command) {
+    public final void run(AppCommand command) {
         driver.robot().interact(() -> driver.workspace().run(command));
     }
 
     /** Sends the events to the focused control, and lets nothing else run between them. */
-    final void send(Event... events) {
+    public final void send(Event... events) {
         var scene = Screenshots.windows().getLast().getScene();
         driver.robot().interact(() -> Stream.of(events).forEach(event -> send(scene.getFocusOwner(), event)));
     }
@@ -38,7 +38,7 @@ abstract class EditorWindow extends KitWindow {
         }
     }
 
-    final void selectCharset(Charset charset) {
+    public final void selectCharset(Charset charset) {
         MenuButton view = (MenuButton) node("#value-display");
         driver.robot().interact(view::show).interact(view::hide);
         driver.robot()
@@ -50,15 +50,15 @@ abstract class EditorWindow extends KitWindow {
                                 .fire());
     }
 
-    final Node node(String query) {
+    public final Node node(String query) {
         return driver.robot().lookup(query).query();
     }
 
-    final String shownText() {
+    public final String shownText() {
         return FxExtension.onFx(() -> (String) node("#value").queryAccessibleAttribute(AccessibleAttribute.TEXT));
     }
 
-    final byte[] stored(String key) {
+    public final byte[] stored(String key) {
         return cluster.entry(key).orElseThrow().value().unsafeArray();
     }
 }

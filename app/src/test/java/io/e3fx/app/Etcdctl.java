@@ -8,12 +8,12 @@ import java.io.IOException;
 import java.util.List;
 
 /** The real etcdctl, for the v3 API. */
-final class Etcdctl {
+public final class Etcdctl {
 
     private Etcdctl() {}
 
     /** Runs etcdctl, expects success, and returns its output. */
-    static String run(List<String> arguments) throws IOException, InterruptedException {
+    public static String run(List<String> arguments) throws IOException, InterruptedException {
         ProcessBuilder builder =
                 new ProcessBuilder(ExternalProgram.ETCDCTL.path(), "--dial-timeout=30s", "--command-timeout=30s");
         builder.command().addAll(arguments);

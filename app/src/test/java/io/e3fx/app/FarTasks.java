@@ -19,11 +19,11 @@ import javafx.scene.control.TableRow;
  * {@code /fleet}, and many keys in {@code /services}, each with its own lease. Each task checks its result, and returns
  * its duration in round trips.
  */
-final class FarTasks {
+public final class FarTasks {
 
-    static final Duration ROUND_TRIP = Duration.ofMillis(150);
+    public static final Duration ROUND_TRIP = Duration.ofMillis(150);
 
-    interface Stopwatch {
+    public interface Stopwatch {
         /** Runs the action on the FX thread, and returns the time until the condition holds there. */
         Duration time(String what, Runnable action, Callable<Boolean> condition);
     }
@@ -31,21 +31,21 @@ final class FarTasks {
     private final Driver driver;
     private final Stopwatch stopwatch;
 
-    FarTasks(Driver driver, Stopwatch stopwatch) {
+    public FarTasks(Driver driver, Stopwatch stopwatch) {
         this.driver = driver;
         this.stopwatch = stopwatch;
     }
 
-    static String fleetKey(int directory, int number) {
+    public static String fleetKey(int directory, int number) {
         return "/fleet/kind%02d/team%02d/item%04d".formatted(directory, number % 20, number);
     }
 
-    static String serviceKey(int number) {
+    public static String serviceKey(int number) {
         return "/services/instance%04d".formatted(number);
     }
 
     /** Expands {@code /fleet}, until its directories fill the tree. */
-    double listDirectories() {
+    public double listDirectories() {
         await("the directory", () -> driver.isInTree("/fleet"));
         return roundTrips(
                 "the rows",
@@ -54,7 +54,7 @@ final class FarTasks {
     }
 
     /** Waits until the directories that {@link #listDirectories} has just shown have their counts. */
-    double countVisibleDirectories(int keysPerDirectory) {
+    public double countVisibleDirectories(int keysPerDirectory) {
         String count = String.format(Locale.ROOT, " %,d keys", keysPerDirectory);
         return roundTrips(
                 "the counts",
@@ -69,7 +69,7 @@ final class FarTasks {
     }
 
     /** Opens Leases, until every visible row shows its key. */
-    double showLeases() {
+    public double showLeases() {
         double roundTrips =
                 roundTrips("the leases", () -> ((ToolPanes) driver.workspace().getCenter()).open("leases"), () -> {
                     List<Node> rows = driver.robot().lookup("#leases-table .table-row-cell").queryAll().stream()
@@ -86,7 +86,7 @@ final class FarTasks {
                 .anyMatch(cell -> String.valueOf(((Labeled) cell).getText()).startsWith("/services/"));
     }
 
-    double previewDelete(int services) {
+    public double previewDelete(int services) {
         selectServices();
         double roundTrips = roundTrips(
                 "the count", () -> driver.workspace().run(AppCommand.DELETE), () -> driver.isUsable("#dialog-action"));
@@ -94,7 +94,7 @@ final class FarTasks {
         return roundTrips;
     }
 
-    double previewCopy(int services) {
+    public double previewCopy(int services) {
         selectServices();
         driver.robot().interact(() -> driver.workspace().run(AppCommand.COPY_TO));
         await("the dialog", () -> driver.isUsable("#transfer-place"));

@@ -48,7 +48,7 @@ public enum Goal {
         return description;
     }
 
-    boolean isMetBy(double figure) {
+    public boolean isMetBy(double figure) {
         return figure <= limit;
     }
 }

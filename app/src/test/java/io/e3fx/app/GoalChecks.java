@@ -31,11 +31,11 @@ public final class GoalChecks implements AutoCloseable {
         this.output = output;
     }
 
-    void addCount(Goal goal, double count) {
+    public void addCount(Goal goal, double count) {
         addRatio(goal, count, 1);
     }
 
-    void addRatio(Goal goal, double measured, double reference) {
+    public void addRatio(Goal goal, double measured, double reference) {
         figures.add(new Figure(goal, measured, () -> reference));
     }
 

@@ -32,7 +32,7 @@ import java.util.function.Consumer;
  * Adapts a {@link TestCluster} to be the app's local cluster, which is initially stopped. Partitions last until they
  * are healed. Thread-safe.
  */
-final class KitClusterControl implements ClusterControl {
+public final class KitClusterControl implements ClusterControl {
 
     private static final long NO_PID = 0;
 
@@ -47,7 +47,7 @@ final class KitClusterControl implements ClusterControl {
     private volatile Consumer<ClusterEvent> events = _ -> {};
     private volatile CompletableFuture<Optional<String>> startup = CompletableFuture.completedFuture(Optional.empty());
 
-    KitClusterControl(Path folder, TestCluster cluster, InstantSource clock) {
+    public KitClusterControl(Path folder, TestCluster cluster, InstantSource clock) {
         this.folder = folder;
         this.cluster = cluster;
         this.clock = clock;
@@ -81,16 +81,16 @@ final class KitClusterControl implements ClusterControl {
                 List.of());
     }
 
-    void delete() {
+    public void delete() {
         isDeleted = true;
     }
 
     /** Changes only what is reported of the member's process. */
-    void report(String member, ProcessState state) {
+    public void report(String member, ProcessState state) {
         statuses.put(member, state);
     }
 
-    void crash(ProcessState.Failed failure) {
+    public void crash(ProcessState.Failed failure) {
         for (TestMember member : cluster.members()) {
             member.kill();
             statuses.put(member.name(), failure);
@@ -98,7 +98,7 @@ final class KitClusterControl implements ClusterControl {
     }
 
     /** Replaces the stopped cluster with another at the same ports, as a reset or restore does. */
-    void reset(TestCluster next) {
+    public void reset(TestCluster next) {
         for (TestMember member : next.members()) {
             member.listenAt(cluster.member(member.name()).endpoint());
             member.advertise(member.endpoint().toString());
@@ -133,7 +133,7 @@ final class KitClusterControl implements ClusterControl {
      * Makes the next start block until the test completes the returned future. Complete it with an empty
      * {@code Optional} to let the members start, or with a failure to make the start fail.
      */
-    CompletableFuture<Optional<String>> holdStart() {
+    public CompletableFuture<Optional<String>> holdStart() {
         startup = new CompletableFuture<>();
         return startup;
     }

@@ -16,7 +16,7 @@ import org.testfx.api.FxRobot;
  * Drives a window that runs on the test kit. After each input, the app runs until it is idle. Only {@link #advance} and
  * the checks, such as {@link #expect}, advance the clock.
  */
-final class KitDriver extends Driver {
+public final class KitDriver extends Driver {
 
     /** How far {@code expect} advances the clock: enough for the app's debounce delays and one member poll. */
     private static final Duration MOMENT = Duration.ofMillis(500);
@@ -30,16 +30,16 @@ final class KitDriver extends Driver {
     }
 
     /** Runs the app until it is idle, without advancing the clock. */
-    void settle() {
+    public void settle() {
         clock.settle();
     }
 
-    void advance(Duration duration) {
+    public void advance(Duration duration) {
         clock.advance(duration);
     }
 
     /** Advances the clock by half a second, then checks the condition once, on the FX thread. */
-    void expect(String what, Callable<Boolean> condition) {
+    public void expect(String what, Callable<Boolean> condition) {
         advance(MOMENT);
         if (!FxExtension.onFx(condition)) {
             throw new AssertionError("expected: " + what + "; the window shows " + texts());
@@ -47,27 +47,27 @@ final class KitDriver extends Driver {
     }
 
     @Override
-    void require(String what, Callable<Boolean> condition) {
+    public void require(String what, Callable<Boolean> condition) {
         expect(what, condition);
     }
 
     @Override
-    void requireLive(ApiVersion api) {
+    public void requireLive(ApiVersion api) {
         expect(api + " is live", () -> isLive(api));
     }
 
-    List<Stage> dialogs() {
+    public List<Stage> dialogs() {
         return FxExtension.onFx(() -> Window.getWindows().stream()
                 .filter(window -> window instanceof Stage stage && stage.getOwner() != null)
                 .map(Stage.class::cast)
                 .toList());
     }
 
-    void cancel(Stage dialog) {
+    public void cancel(Stage dialog) {
         robot().interact(() -> dialog.fireEvent(new WindowEvent(dialog, WindowEvent.WINDOW_CLOSE_REQUEST)));
     }
 
-    boolean showsToast(String text) {
+    public boolean showsToast(String text) {
         return FxExtension.onFx(() -> robot().lookup(".toasts > .notification").queryAllAs(Notification.class).stream()
                 .anyMatch(toast -> toast.getMessage().contains(text)));
     }
@@ -77,7 +77,7 @@ final class KitDriver extends Driver {
      * in virtual time.
      */
     @Override
-    void whileClosing() {
+    public void whileClosing() {
         advance(DEADLINE);
     }
 }

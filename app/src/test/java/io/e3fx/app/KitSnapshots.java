@@ -10,12 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Snapshot files of clusters in the test kit. */
-final class KitSnapshots {
+public final class KitSnapshots {
 
     private KitSnapshots() {}
 
     /** Does what {@code etcdctl snapshot save} does. */
-    static void save(TestCluster cluster, Path file) throws EtcdException, IOException, InterruptedException {
+    public static void save(TestCluster cluster, Path file) throws EtcdException, IOException, InterruptedException {
         try (V3Client client = (V3Client) cluster.otherClient(ApiVersion.V3);
                 OutputStream out = Files.newOutputStream(file)) {
             client.maintenance().snapshot(cluster.endpoints().getFirst(), (part, _) -> {

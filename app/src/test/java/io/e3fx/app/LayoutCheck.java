@@ -64,7 +64,7 @@ public final class LayoutCheck {
     }
 
     /** Whether all windows have a dark background. */
-    static boolean isDark() {
+    public static boolean isDark() {
         return Window.getWindows().stream()
                 .filter(window -> window.getScene() != null)
                 .allMatch(window -> luminance(backgroundColor(window.getScene().getRoot())) < 0.2);
@@ -102,7 +102,7 @@ public final class LayoutCheck {
     }
 
     /** Describes how the text is shortened or hidden by an edge, even if it is in a cell or has a tooltip. */
-    static Optional<String> cut(Labeled labeled) {
+    public static Optional<String> cut(Labeled labeled) {
         return truncation(labeled).or(() -> overflow(labeled));
     }
 

@@ -78,14 +78,14 @@ public final class OneMember implements AutoCloseable {
     }
 
     /** Starts v3-only etcd that advertises {@code advertisedPort}, unless that is 0. */
-    static OneMember ofEtcdWithoutV2(Path folder, int advertisedPort, String... flags) throws IOException {
+    public static OneMember ofEtcdWithoutV2(Path folder, int advertisedPort, String... flags) throws IOException {
         List<String> program = new ArrayList<>(List.of(ExternalProgram.ETCD.path(), "--enable-v2=false"));
         program.addAll(List.of(flags));
         return new OneMember(program, folder, advertisedPort);
     }
 
     /** Starts v3-only etcd that requires client certificates, as in a Kubernetes cluster. */
-    static OneMember ofEtcdWithoutV2(Path folder, Certificates certificates) throws IOException {
+    public static OneMember ofEtcdWithoutV2(Path folder, Certificates certificates) throws IOException {
         return new OneMember(
                 List.of(ExternalProgram.ETCD.path(), "--enable-v2=false"),
                 folder,
@@ -95,7 +95,7 @@ public final class OneMember implements AutoCloseable {
     }
 
     /** Starts an e3fx member that requires client certificates. */
-    static OneMember ofOurs(Path folder, Certificates certificates) throws IOException {
+    public static OneMember ofOurs(Path folder, Certificates certificates) throws IOException {
         return new OneMember(ours(), folder, 0, FreePorts.next(), Optional.of(certificates));
     }
 
@@ -130,12 +130,12 @@ public final class OneMember implements AutoCloseable {
         return clientPort;
     }
 
-    Path logFile() {
+    public Path logFile() {
         return folder.resolve("log");
     }
 
     /** The member's resident memory without the mapped database file. Works only on Linux. */
-    long anonymousBytes() throws IOException {
+    public long anonymousBytes() throws IOException {
         return Files.readAllLines(Path.of("/proc", String.valueOf(process.pid()), "status")).stream()
                 .filter(line -> line.startsWith("RssAnon:"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10)
@@ -176,14 +176,14 @@ public final class OneMember implements AutoCloseable {
     }
 
     /** Stops the member with SIGTERM, so that it commits its database, and restarts it. */
-    void restartGracefully() throws IOException, InterruptedException {
+    public void restartGracefully() throws IOException, InterruptedException {
         process.destroy();
         process.waitFor();
         process = start();
     }
 
     /** Kills the real etcd and starts it again with the same cluster ID and the data of a snapshot. */
-    void restore(Path snapshot) throws IOException, InterruptedException {
+    public void restore(Path snapshot) throws IOException, InterruptedException {
         kill();
         Files.move(folder.resolve("data"), folder.resolve("data-before-restore"));
         String peer = "http://127.0.0.1:" + peerPort;

@@ -23,27 +23,27 @@ import org.testfx.api.FxRobot;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** Drives a window that runs in real time against real processes, so it must poll. Prefer {@link KitDriver}. */
-final class ProcessDriver extends Driver {
+public final class ProcessDriver extends Driver {
 
-    static final Duration START = Duration.ofSeconds(60);
+    public static final Duration START = Duration.ofSeconds(60);
 
     private final ToastLog toasts = FxExtension.onFx(ToastLog::new);
     private final HttpClient http = HttpClient.newHttpClient();
     private final MainWindow host;
 
-    ProcessDriver(FxRobot robot, Wiring wiring) {
+    public ProcessDriver(FxRobot robot, Wiring wiring) {
         super(robot, wiring);
         host = wiring.window();
     }
 
     @Override
-    void require(String what, Callable<Boolean> condition) {
+    public void require(String what, Callable<Boolean> condition) {
         await(what, condition);
     }
 
     /** Finds and clicks the control in one FX event, because the app may move, disable or replace it at any time. */
     @Override
-    void click(String query) {
+    public void click(String query) {
         if (!FxExtension.IS_HEADLESS) {
             super.click(query);
             return;
@@ -58,11 +58,11 @@ final class ProcessDriver extends Driver {
     }
 
     /** Waits until the condition holds on the FX thread. */
-    void await(String what, Callable<Boolean> condition) {
+    public void await(String what, Callable<Boolean> condition) {
         await(what, DEADLINE, condition);
     }
 
-    void await(String what, Duration deadline, Callable<Boolean> condition) {
+    public void await(String what, Duration deadline, Callable<Boolean> condition) {
         try {
             WaitForAsyncUtils.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS, () -> FxExtension.onFx(condition));
         } catch (TimeoutException e) {
@@ -72,7 +72,7 @@ final class ProcessDriver extends Driver {
     }
 
     /** Polls a condition on the test's thread. Use it for conditions that block, such as requests to the cluster. */
-    void awaitCluster(String what, Callable<Boolean> condition) {
+    public void awaitCluster(String what, Callable<Boolean> condition) {
         try {
             WaitForAsyncUtils.waitFor(DEADLINE.toMillis(), TimeUnit.MILLISECONDS, condition);
         } catch (TimeoutException e) {
@@ -90,22 +90,22 @@ final class ProcessDriver extends Driver {
     }
 
     /** Waits until the tab no longer shows the progress of a start. */
-    void awaitRestart() {
+    public void awaitRestart() {
         await("the start has ended", START, () -> hasWorkspace() && !workspace().isCovered());
     }
 
     @Override
-    void requireLive(ApiVersion api) {
+    public void requireLive(ApiVersion api) {
         await(api + " is live", START, () -> isLive(api));
     }
 
     /** Whether a toast has contained this text since this driver was created. */
-    boolean showsToast(String text) {
+    public boolean showsToast(String text) {
         return toasts.contains(text);
     }
 
     /** Runs the real curl and returns its output. */
-    static String curl(String... arguments) {
+    public static String curl(String... arguments) {
         List<String> command = new ArrayList<>(List.of(ExternalProgram.CURL.path(), "-s", "-S", "-L"));
         command.addAll(List.of(arguments));
         try {
@@ -121,17 +121,17 @@ final class ProcessDriver extends Driver {
         }
     }
 
-    String get(String url) {
+    public String get(String url) {
         return send(HttpRequest.newBuilder(URI.create(url)).build());
     }
 
-    String post(String url, String json) {
+    public String post(String url, String json) {
         return send(HttpRequest.newBuilder(URI.create(url))
                 .POST(HttpRequest.BodyPublishers.ofString(json))
                 .build());
     }
 
-    String put(String url, String value) {
+    public String put(String url, String value) {
         return send(HttpRequest.newBuilder(URI.create(url))
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .PUT(HttpRequest.BodyPublishers.ofString(
@@ -150,7 +150,7 @@ final class ProcessDriver extends Driver {
     }
 
     @Override
-    void close() throws InterruptedException {
+    public void close() throws InterruptedException {
         super.close();
         http.close();
     }

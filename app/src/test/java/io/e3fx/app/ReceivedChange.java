@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import javafx.scene.input.Clipboard;
 
 /** Collects what the cluster has received for one action, and compares it with the lines that Copy list has for that time. */
-final class ReceivedChange {
+public final class ReceivedChange {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xxx");
 
@@ -41,14 +41,14 @@ final class ReceivedChange {
     private final Set<String> names = new LinkedHashSet<>();
     private final Set<String> secrets = new LinkedHashSet<>();
 
-    ReceivedChange(String action, Instant start, List<TestMember> members) {
+    public ReceivedChange(String action, Instant start, List<TestMember> members) {
         this.action = action;
         this.start = start.truncatedTo(ChronoUnit.SECONDS);
         this.members = members;
     }
 
     /** Returns the lines that Copy list copies, oldest first and without the heading. */
-    static List<String> copyList(KitDriver driver) {
+    public static List<String> copyList(KitDriver driver) {
         driver.choose(AppCommand.KEYS_PAGE);
         driver.click("My changes");
         driver.click("#changeLog-copy");
@@ -58,7 +58,7 @@ final class ReceivedChange {
                 .toList();
     }
 
-    synchronized void add(SentRequest write) {
+    public synchronized void add(SentRequest write) {
         write.message().ifPresentOrElse(this::add, () -> addV2(write));
         if (write.message().orElse(null) instanceof DefragmentRequest) {
             names.add(write.member().name());
@@ -106,7 +106,7 @@ final class ReceivedChange {
     }
 
     /** Says what is wrong with the copied lines from this action's start until that of the next. */
-    synchronized Optional<String> fault(List<String> copied, Optional<ReceivedChange> next) {
+    public synchronized Optional<String> fault(List<String> copied, Optional<ReceivedChange> next) {
         Instant end = next.map(change -> change.start).orElse(Instant.MAX);
         String lines = copied.stream()
                 .map(line -> line.split("  ", 2))

@@ -10,24 +10,24 @@ import javafx.scene.Parent;
 import javafx.scene.Scene;
 
 /** Records the changes after which JavaFX matches a node against all stylesheets. Confined to the FX thread. */
-final class SceneChanges {
+public final class SceneChanges {
 
     private final Set<Node> observed = new HashSet<>();
     private final List<String> added = new ArrayList<>();
     private final List<String> restyled = new ArrayList<>();
 
-    SceneChanges(Scene scene) {
+    public SceneChanges(Scene scene) {
         observe(scene.getRoot());
         added.clear();
     }
 
     /** The nodes that have joined the scene. */
-    List<String> added() {
+    public List<String> added() {
         return List.copyOf(added);
     }
 
     /** The nodes whose style classes have changed. */
-    List<String> restyled() {
+    public List<String> restyled() {
         return List.copyOf(restyled);
     }
 

@@ -18,10 +18,10 @@ import javafx.stage.Window;
 import org.testfx.api.FxRobot;
 
 /** Takes screenshots of the window in the light and dark themes, and checks them for unreadable text. */
-final class Screenshots {
+public final class Screenshots {
 
-    static final double WIDTH = Integer.getInteger("e3fx.pictures.width", 1920);
-    static final double HEIGHT = Integer.getInteger("e3fx.pictures.height", 1200);
+    public static final double WIDTH = Integer.getInteger("e3fx.pictures.width", 1920);
+    public static final double HEIGHT = Integer.getInteger("e3fx.pictures.height", 1200);
 
     /** The number of frames to wait before a screenshot, so that CSS, layout and the fade-in of popups can finish. */
     private static final int FRAMES = 30;
@@ -33,13 +33,13 @@ final class Screenshots {
     private final Wiring wiring;
     private final List<String> problems = new ArrayList<>();
 
-    Screenshots(FxRobot robot, Wiring wiring) {
+    public Screenshots(FxRobot robot, Wiring wiring) {
         this.robot = robot;
         this.wiring = wiring;
     }
 
     /** Shows the app in the size and language of the pictures, for a user with this home directory. */
-    static Wiring showApp(Stage stage, Path home) {
+    public static Wiring showApp(Stage stage, Path home) {
         Locale.setDefault(Locale.forLanguageTag(System.getProperty("e3fx.pictures.language", "en")));
         System.setProperty("user.home", home.toString());
         Path folder = home.resolve(".local").resolve("share").resolve("e3fx");
@@ -53,16 +53,16 @@ final class Screenshots {
     }
 
     /** The readability problems found so far. */
-    List<String> problems() {
+    public List<String> problems() {
         return List.copyOf(problems);
     }
 
-    void take(String name) throws Exception {
+    public void take(String name) throws Exception {
         take(name, () -> {});
     }
 
     /** Takes screenshots of a menu. Reopens it for each theme, because an open menu keeps its original colours. */
-    void take(String name, Runnable open) throws Exception {
+    public void take(String name, Runnable open) throws Exception {
         for (Settings.Appearance appearance : List.of(Settings.Appearance.LIGHT, Settings.Appearance.DARK)) {
             robot.interact(() -> wiring.theme().appearanceProperty().set(appearance));
             robot.interact(this::centerDialogs);
@@ -128,7 +128,7 @@ final class Screenshots {
     }
 
     /** The main window and its dialogs. */
-    static List<Stage> windows() {
+    public static List<Stage> windows() {
         return FxExtension.onFx(() -> Window.getWindows().stream()
                 .filter(window -> window instanceof Stage)
                 .map(window -> (Stage) window)

@@ -10,11 +10,11 @@ import javafx.scene.layout.Pane;
 import javafx.stage.Window;
 
 /** Records toasts. They disappear after 3 s, so a test that polls for one on a busy machine can miss it. */
-final class ToastLog {
+public final class ToastLog {
     private final Set<String> messages = ConcurrentHashMap.newKeySet();
 
     /** Starts recording the toasts of the open windows. Call it on the FX thread. */
-    ToastLog() {
+    public ToastLog() {
         for (Window window : Window.getWindows()) {
             if (window.getScene().lookup(".toasts") instanceof Pane pane) {
                 ObservableList<Node> toasts = pane.getChildren();
@@ -24,7 +24,7 @@ final class ToastLog {
         }
     }
 
-    boolean contains(String text) {
+    public boolean contains(String text) {
         return messages.stream().anyMatch(message -> message.contains(text));
     }
 

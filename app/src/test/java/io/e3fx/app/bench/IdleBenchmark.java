@@ -1,0 +1,157 @@
+package io.e3fx.app.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.app.Goal;
+import io.e3fx.app.GoalChecks;
+import io.e3fx.app.ProcessDriver;
+import io.e3fx.app.Wiring;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.ui.FxExtension;
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.transport.Endpoint;
+import io.e3fx.testkit.ExternalProgram;
+import io.e3fx.testkit.FreePorts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.testfx.api.FxRobot;
+import org.testfx.framework.junit5.Start;
+
+/** Measures the requests and the CPU time of an idle app with three members of real etcd, which count the requests. */
+@ExtendWith(FxExtension.class)
+class IdleBenchmark {
+
+    private static final Duration WARM_UP = Duration.ofSeconds(30);
+    private static final int SECONDS = Integer.getInteger("e3fx.bench.seconds", 120);
+    private static final Pattern REQUESTS = Pattern.compile(
+            "^(?:grpc_server_msg_received|promhttp_metric_handler_requests)_total\\{.*} (\\d+)$", Pattern.MULTILINE);
+
+    private record Load(double requestsPerMinute, double cpuPercent, double memberCpuPercent) {}
+
+    @AutoClose
+    private final GoalChecks goals = new GoalChecks();
+
+    @TempDir
+    Path home;
+
+    private final List<Endpoint> members = threeAddresses();
+    private final List<Process> processes = new ArrayList<>();
+    private Stage stage;
+    private Wiring wiring;
+
+    @Start
+    void start(Stage shown) {
+        stage = shown;
+        wiring = new Wiring(stage, Optional.of(home), Settings.defaults());
+        wiring.window().show();
+    }
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void measuresVisibleAndMinimizedWindow(FxRobot robot, @TempDir Path data) throws Exception {
+        ProcessDriver driver = new ProcessDriver(robot, wiring);
+        try {
+            startEtcd(data);
+            robot.interact(() ->
+                    wiring.window().openRemote(ConnectionSettings.of(members).with(ApiVersion.V3)));
+            driver.requireLive(ApiVersion.V3);
+            System.out.println("visible: " + measure());
+            robot.interact(() -> stage.setIconified(true));
+            Load minimized = measure();
+            System.out.println("minimized: " + minimized);
+
+            assertThat(minimized.requestsPerMinute()).isGreaterThanOrEqualTo(1.0);
+            goals.addCount(Goal.IDLE_REQUESTS, minimized.requestsPerMinute());
+            if (FxExtension.IS_HEADLESS) {
+                System.out.println("The CPU goal needs a display: the app slows the pulse timer only on GTK.");
+            } else {
+                goals.addRatio(Goal.IDLE_CPU, minimized.cpuPercent(), minimized.memberCpuPercent());
+            }
+        } finally {
+            processes.forEach(process -> process.destroyForcibly().onExit().join());
+            driver.close();
+        }
+    }
+
+    private static List<Endpoint> threeAddresses() {
+        return Stream.generate(() -> Endpoint.parse("http://127.0.0.1:" + FreePorts.next()))
+                .limit(3)
+                .toList();
+    }
+
+    private void startEtcd(Path data) throws IOException {
+        List<Endpoint> peers = threeAddresses();
+        String cluster = IntStream.range(0, peers.size())
+                .mapToObj(i -> "m" + i + "=" + peers.get(i))
+                .collect(Collectors.joining(","));
+        for (int i = 0; i < peers.size(); i++) {
+            processes.add(new ProcessBuilder(
+                            ExternalProgram.ETCD.path(),
+                            "--name=m" + i,
+                            "--data-dir=" + data.resolve("m" + i),
+                            "--listen-client-urls=" + members.get(i),
+                            "--advertise-client-urls=" + members.get(i),
+                            "--listen-peer-urls=" + peers.get(i),
+                            "--initial-advertise-peer-urls=" + peers.get(i),
+                            "--initial-cluster=" + cluster)
+                    .redirectErrorStream(true)
+                    .redirectOutput(data.resolve("log" + i).toFile())
+                    .start());
+        }
+    }
+
+    private Load measure() throws IOException, InterruptedException {
+        Duration duration = Duration.ofSeconds(SECONDS);
+        Thread.sleep(WARM_UP);
+        // The members count these scrapes too.
+        long requestsBefore = requests() + members.size();
+        double appBefore = cpuSeconds(ProcessHandle.current());
+        double memberBefore = meanMemberCpuSeconds();
+        Thread.sleep(duration);
+        double cpuPercent = 100 * (cpuSeconds(ProcessHandle.current()) - appBefore) / SECONDS;
+        double memberCpuPercent = 100 * (meanMemberCpuSeconds() - memberBefore) / SECONDS;
+        return new Load(60.0 * (requests() - requestsBefore) / SECONDS, cpuPercent, memberCpuPercent);
+    }
+
+    private double meanMemberCpuSeconds() {
+        return processes.stream()
+                .mapToDouble(member -> cpuSeconds(member.toHandle()))
+                .average()
+                .orElseThrow();
+    }
+
+    private static double cpuSeconds(ProcessHandle process) {
+        return process.info().totalCpuDuration().orElseThrow().toNanos() / 1e9;
+    }
+
+    private long requests() throws IOException {
+        long sum = 0;
+        for (Endpoint member : members) {
+            try (InputStream metrics = member.uri().resolve("/metrics").toURL().openStream()) {
+                sum += REQUESTS.matcher(new String(metrics.readAllBytes(), StandardCharsets.UTF_8))
+                        .results()
+                        .mapToLong(line -> Long.parseLong(line.group(1)))
+                        .sum();
+            }
+        }
+        return sum;
+    }
+}

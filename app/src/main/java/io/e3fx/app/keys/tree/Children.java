@@ -13,7 +13,8 @@ import java.util.function.Predicate;
 
 /**
  * The entries of one directory in display order: directories first, then keys, each sorted by name. Size and index
- * lookups are fast even for very large directories. Immutable.
+ * lookups are fast even for very large directories. The entries are stored packed, so each read returns a new object.
+ * Immutable.
  */
 public final class Children implements EntryList {
 
@@ -33,10 +34,30 @@ public final class Children implements EntryList {
 
     /** Creates an instance from entries in any order. Their keys must be distinct. */
     public static Children of(Collection<TreeEntry> entries) {
-        List<TreeEntry> directories = new ArrayList<>();
-        List<TreeEntry> keys = new ArrayList<>();
-        entries.forEach(entry -> (entry.isDirectory() ? directories : keys).add(entry));
-        return new Children(SortedEntries.of(directories), SortedEntries.of(keys));
+        Builder builder = new Builder();
+        entries.forEach(builder::add);
+        return builder.build();
+    }
+
+    /** Collects entries with distinct keys in any order, and packs them as they arrive. Not thread-safe. */
+    static final class Builder {
+        private final SortedEntries.Builder directories = new SortedEntries.Builder();
+        private final SortedEntries.Builder keys = new SortedEntries.Builder();
+        private int size;
+
+        void add(TreeEntry entry) {
+            (entry.isDirectory() ? directories : keys).add(entry);
+            size++;
+        }
+
+        int size() {
+            return size;
+        }
+
+        /** Returns the entries so far. More may be added afterwards. */
+        Children build() {
+            return new Children(directories.build(), keys.build());
+        }
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -35,7 +34,7 @@ public final class DirectoryLoads {
 
     /**
      * The maximum number of children of a directory that the tree shows. A larger directory is not shown, because two
-     * million entries take about 400 MB.
+     * million entries take 100 MB, or several times that with long names or with previews.
      */
     public static final int MAX_CHILDREN = 2_000_000;
 
@@ -45,7 +44,7 @@ public final class DirectoryLoads {
     private static final int FIRST_ROWS = 50;
 
     /**
-     * Each progress report of a listing sorts all rows read so far. To limit that cost, a listing with at least this
+     * A progress report of a listing may have to sort all rows read so far. To limit that cost, a listing with at least this
      * many rows reports progress only when its size has doubled.
      */
     private static final int MANY_ROWS = 10_000;
@@ -218,7 +217,7 @@ public final class DirectoryLoads {
         private final SequencedMap<Affected, KeyTree.Change> retained = new LinkedHashMap<>();
 
         private int reported;
-        private List<TreeEntry> entries = new ArrayList<>();
+        private Children.Builder entries = new Children.Builder();
         private boolean isTooMany;
         private long lastNanos = background.scheduler().nanoTime();
 
@@ -228,14 +227,12 @@ public final class DirectoryLoads {
 
         Loaded read() throws EtcdException, InterruptedException {
             Lookup result = access.get().list(directory, this);
-            List<TreeEntry> all = entries;
-            entries = List.of();
-            return new Loaded(result, Children.of(all), isTooMany);
+            return new Loaded(result, entries.build(), isTooMany);
         }
 
         @Override
         public void begin() {
-            entries.clear();
+            entries = new Children.Builder();
             isTooMany = false;
         }
 
@@ -261,7 +258,7 @@ public final class DirectoryLoads {
             }
             lastNanos = now;
             boolean hasGrown = entries.size() > (reported < MANY_ROWS ? reported : 2 * reported);
-            Children rows = hasGrown ? Children.of(entries) : Children.none();
+            Children rows = hasGrown ? entries.build() : Children.none();
             reported = Math.max(reported, rows.size());
             Progress here = new Progress(entries.size(), bytes);
             background.mailbox().post(() -> {

@@ -1,221 +1,133 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.client.tree.TreePath;
-import java.util.Arrays;
-import java.util.Collection;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of one directory, sorted by key and stored in chunks of a few hundred. An update copies one chunk and the
- * chunk list, and shares the rest with the previous version. Lookups use binary search. Immutable.
+ * Entries sorted by key, in a B-tree of packed pages. An update copies one page and the branches above it, and shares
+ * the rest with the previous version. Each read unpacks a new {@link TreeEntry}. Immutable.
  */
-final class SortedEntries {
+sealed interface SortedEntries permits EntryPage, EntryBranch {
 
-    /** A chunk that grows beyond this size is split in two. */
-    private static final int MAX_CHUNK_SIZE = 1024;
+    /** A page with more entries, or a branch with more parts, is split in two. */
+    int MAX_WIDTH = 32;
 
-    private static final int INITIAL_CHUNK_SIZE = 512;
-    private static final long NEVER = Long.MAX_VALUE;
-    private static final Comparator<TreeEntry> BY_KEY = Comparator.comparing(TreeEntry::key);
-    private static final SortedEntries NONE = new SortedEntries(new Chunk[0]);
-
-    /** A non-empty slice of the sorted entries, with up to a few hundred elements. */
-    private static final class Chunk {
-        private final TreeEntry[] entries;
-        private final long earliestExpirationMillis;
-
-        Chunk(TreeEntry[] entries) {
-            this.entries = entries;
-            long soonest = NEVER;
-            for (TreeEntry entry : entries) {
-                if (entry.expiration().isPresent()) {
-                    soonest = Math.min(soonest, entry.expiration().get().toEpochMilli());
-                }
-            }
-            this.earliestExpirationMillis = soonest;
-        }
-
-        int find(TreePath key) {
-            int low = 0;
-            int high = entries.length - 1;
-            while (low <= high) {
-                int middle = (low + high) >>> 1;
-                int order = entries[middle].key().compareTo(key);
-                if (order == 0) {
-                    return middle;
-                }
-                if (order < 0) {
-                    low = middle + 1;
-                } else {
-                    high = middle - 1;
-                }
-            }
-            return -low - 1;
-        }
-    }
-
-    private final Chunk[] chunks;
-
-    /** The index of each chunk's first entry, followed by the total size. */
-    private final int[] starts;
-
-    private final long earliestExpirationMillis;
-
-    private SortedEntries(Chunk[] chunks) {
-        this.chunks = chunks;
-        this.starts = new int[chunks.length + 1];
-        long soonest = NEVER;
-        for (int i = 0; i < chunks.length; i++) {
-            starts[i + 1] = starts[i] + chunks[i].entries.length;
-            soonest = Math.min(soonest, chunks[i].earliestExpirationMillis);
-        }
-        this.earliestExpirationMillis = soonest;
-    }
+    long NEVER = Long.MAX_VALUE;
 
     static SortedEntries none() {
-        return NONE;
+        return EntryPage.EMPTY;
     }
 
-    /** Sorts the entries, whose keys must be distinct. */
-    static SortedEntries of(Collection<TreeEntry> entries) {
-        TreeEntry[] sorted = entries.toArray(TreeEntry[]::new);
-        Arrays.sort(sorted, BY_KEY);
-        int count = (sorted.length + INITIAL_CHUNK_SIZE - 1) / INITIAL_CHUNK_SIZE;
-        Chunk[] chunks = new Chunk[count];
-        for (int i = 0; i < count; i++) {
-            int from = i * INITIAL_CHUNK_SIZE;
-            int to = Math.min(from + INITIAL_CHUNK_SIZE, sorted.length);
-            chunks[i] = new Chunk(Arrays.copyOfRange(sorted, from, to));
-        }
-        return new SortedEntries(chunks);
+    int size();
+
+    TreeEntry get(int index);
+
+    void forEach(Consumer<? super TreeEntry> action);
+
+    /** Visits the entries that expired before the given time. Cheap if there are none. */
+    void forEachExpired(long beforeMillis, Consumer<? super TreeEntry> action);
+
+    /** Returns {@link #NEVER} if no entry expires. */
+    long earliestExpirationMillis();
+
+    EntryPage firstPage();
+
+    /** Does the work of {@link #indexOf}, given the key's bytes, so that they are copied only once. */
+    int search(byte[] bytes, TreePath key);
+
+    /**
+     * Replaces a range of at most one entry, and returns the parts that take the place of this one: none if it has become
+     * empty, and two if it has become too wide.
+     */
+    List<SortedEntries> replace(int from, int to, Optional<TreeEntry> entry);
+
+    /** Returns the index of the key, or {@code -(insertion point) - 1} if it is absent. */
+    default int indexOf(TreePath key) {
+        return size() == 0 ? -1 : search(key.bytes().toArray(), key);
     }
 
-    int size() {
-        return starts[chunks.length];
-    }
-
-    TreeEntry get(int index) {
-        int found = Arrays.binarySearch(starts, index);
-        int chunk = found >= 0 ? found : -found - 2;
-        return chunks[chunk].entries[index - starts[chunk]];
-    }
-
-    Optional<TreeEntry> find(TreePath key) {
+    default Optional<TreeEntry> find(TreePath key) {
         int index = indexOf(key);
         return index < 0 ? Optional.empty() : Optional.of(get(index));
     }
 
-    /** Returns the index of the key, or {@code -(insertion point) - 1} if it is absent. */
-    int indexOf(TreePath key) {
-        if (chunks.length == 0) {
-            return -1;
-        }
-        int chunk = chunkFor(key);
-        int index = chunks[chunk].find(key);
-        return index < 0 ? index - starts[chunk] : index + starts[chunk];
-    }
-
-    SortedEntries plus(TreeEntry entry) {
-        if (chunks.length == 0) {
-            return new SortedEntries(new Chunk[] {new Chunk(new TreeEntry[] {entry})});
-        }
-        int chunk = chunkFor(entry.key());
-        TreeEntry[] before = chunks[chunk].entries;
-        int index = chunks[chunk].find(entry.key());
+    default SortedEntries plus(TreeEntry entry) {
+        int index = indexOf(entry.key());
         if (index >= 0) {
-            TreeEntry[] after = before.clone();
-            after[index] = entry;
-            return with(chunk, new Chunk(after));
+            return EntryBranch.join(replace(index, index + 1, Optional.of(entry)));
         }
-        int at = -index - 1;
-        TreeEntry[] after = new TreeEntry[before.length + 1];
-        System.arraycopy(before, 0, after, 0, at);
-        after[at] = entry;
-        System.arraycopy(before, at, after, at + 1, before.length - at);
-        if (after.length <= MAX_CHUNK_SIZE) {
-            return with(chunk, new Chunk(after));
-        }
-        int middle = after.length / 2;
-        return with(
-                chunk,
-                new Chunk(Arrays.copyOfRange(after, 0, middle)),
-                new Chunk(Arrays.copyOfRange(after, middle, after.length)));
+        return EntryBranch.join(replace(-index - 1, -index - 1, Optional.of(entry)));
     }
 
-    SortedEntries minus(TreePath key) {
-        int index = chunks.length == 0 ? -1 : chunks[chunkFor(key)].find(key);
-        if (index < 0) {
-            return this;
-        }
-        int chunk = chunkFor(key);
-        TreeEntry[] before = chunks[chunk].entries;
-        if (before.length == 1) {
-            return with(chunk);
-        }
-        TreeEntry[] after = new TreeEntry[before.length - 1];
-        System.arraycopy(before, 0, after, 0, index);
-        System.arraycopy(before, index + 1, after, index, after.length - index);
-        return with(chunk, new Chunk(after));
-    }
-
-    void forEach(Consumer<? super TreeEntry> action) {
-        for (Chunk chunk : chunks) {
-            for (TreeEntry entry : chunk.entries) {
-                action.accept(entry);
-            }
-        }
+    default SortedEntries minus(TreePath key) {
+        int index = indexOf(key);
+        return index < 0 ? this : EntryBranch.join(replace(index, index + 1, Optional.empty()));
     }
 
     /** Visits the entries starting at {@code from} while they match the predicate. */
-    void forEachWhile(TreePath from, Predicate<TreeEntry> condition, Consumer<? super TreeEntry> action) {
+    default void forEachWhile(TreePath from, Predicate<TreeEntry> condition, Consumer<? super TreeEntry> action) {
         int first = indexOf(from);
-        int index = first < 0 ? -first - 1 : first;
-        while (index < size() && condition.test(get(index))) {
-            action.accept(get(index));
-            index++;
+        for (int index = first < 0 ? -first - 1 : first; index < size(); index++) {
+            TreeEntry entry = get(index);
+            if (!condition.test(entry)) {
+                return;
+            }
+            action.accept(entry);
         }
     }
 
-    /** Visits the entries that expired before the given time. Cheap if there are none. */
-    void forEachExpired(long beforeMillis, Consumer<? super TreeEntry> action) {
-        if (earliestExpirationMillis >= beforeMillis) {
-            return;
+    /** Collects entries with distinct keys in any order. Those that arrive in order are packed at once. */
+    final class Builder {
+        private final List<SortedEntries> pages = new ArrayList<>();
+        private final List<TreeEntry> nextPage = new ArrayList<>();
+
+        /** The entries that sort before one that was added earlier. */
+        private final List<TreeEntry> late = new ArrayList<>();
+
+        private @Nullable TreePath greatest;
+
+        void add(TreeEntry entry) {
+            if (greatest != null && entry.key().compareTo(greatest) < 0) {
+                late.add(entry);
+                return;
+            }
+            greatest = entry.key();
+            nextPage.add(entry);
+            if (nextPage.size() == MAX_WIDTH) {
+                pages.add(EntryPage.of(nextPage));
+                nextPage.clear();
+            }
         }
-        for (Chunk chunk : chunks) {
-            if (chunk.earliestExpirationMillis < beforeMillis) {
-                for (TreeEntry entry : chunk.entries) {
-                    if (entry.expiration().isPresent()
-                            && entry.expiration().get().toEpochMilli() < beforeMillis) {
-                        action.accept(entry);
-                    }
+
+        /** Returns the entries so far. More may be added afterwards. */
+        SortedEntries build() {
+            List<SortedEntries> all = new ArrayList<>(pages);
+            if (!nextPage.isEmpty()) {
+                all.add(EntryPage.of(nextPage));
+            }
+            SortedEntries ordered = EntryBranch.join(all);
+            return late.isEmpty() ? ordered : withLate(ordered);
+        }
+
+        private SortedEntries withLate(SortedEntries ordered) {
+            late.sort(Comparator.comparing(TreeEntry::key));
+            Queue<TreeEntry> waiting = new ArrayDeque<>(late);
+            Builder merged = new Builder();
+            ordered.forEach(entry -> {
+                while (!waiting.isEmpty() && waiting.element().key().compareTo(entry.key()) < 0) {
+                    merged.add(waiting.remove());
                 }
-            }
+                merged.add(entry);
+            });
+            return merged.build();
         }
-    }
-
-    /** Returns the index of the chunk in which the key belongs. */
-    private int chunkFor(TreePath key) {
-        int low = 0;
-        int high = chunks.length - 1;
-        while (low < high) {
-            int middle = (low + high + 1) >>> 1;
-            if (chunks[middle].entries[0].key().compareTo(key) <= 0) {
-                low = middle;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return low;
-    }
-
-    private SortedEntries with(int replaced, Chunk... replacements) {
-        Chunk[] next = new Chunk[chunks.length - 1 + replacements.length];
-        System.arraycopy(chunks, 0, next, 0, replaced);
-        System.arraycopy(replacements, 0, next, replaced, replacements.length);
-        System.arraycopy(chunks, replaced + 1, next, replaced + replacements.length, chunks.length - replaced - 1);
-        return new SortedEntries(next);
     }
 }

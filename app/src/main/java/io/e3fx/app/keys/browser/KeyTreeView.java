@@ -54,6 +54,9 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
 
     private Consumer<TreePath> opener = _ -> {};
 
+    /** Whether the last single click expanded a directory, which the second half of a double click must not undo. */
+    private boolean hasClickExpanded;
+
     public KeyTreeView(KeyTreeViewModel model, Texts texts, Scheduler clock) {
         this.model = model;
         this.clock = clock;
@@ -127,7 +130,14 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         }
         TreeLine line = list.lines().get(index);
         model.selection().selectLine(id, SelectMode.ONLY);
-        if (!line.isNode() || click.getClickCount() == 2) {
+        if (!line.isNode()) {
+            activate(line);
+        } else if (click.getClickCount() == 1) {
+            hasClickExpanded = line.state() == TreeLine.State.CLOSED;
+            if (hasClickExpanded) {
+                model.expand(line.key());
+            }
+        } else if (click.getClickCount() == 2 && !hasClickExpanded) {
             activate(line);
         }
     }

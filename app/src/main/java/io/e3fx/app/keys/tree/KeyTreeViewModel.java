@@ -44,6 +44,9 @@ public final class KeyTreeViewModel {
      */
     private static final Duration PREVIEW_PAUSE = Duration.ofMillis(80);
 
+    /** An only child with more keys stays closed, because its listing could be long and the user has not asked for it. */
+    private static final int MAX_UNASKED_KEYS = 1000;
+
     private final TreePath top;
     private final ReadOnlyObjectWrapper<TreePath> viewTop;
 
@@ -271,9 +274,14 @@ public final class KeyTreeViewModel {
         }
     }
 
-    /** Expands a directory for the user, and then its child if that is a directory without siblings. */
+    /** Expands a directory for the user, and then its child if that is a small directory without siblings. */
     public void expand(TreePath directory) {
-        descending.add(directory);
+        boolean isLarge = counts.of(TreeEntry.directory(directory, 0))
+                .filter(count -> count.keys() > MAX_UNASKED_KEYS)
+                .isPresent();
+        if (!isLarge) {
+            descending.add(directory);
+        }
         open(directory);
         descend(directory);
     }

@@ -12,6 +12,7 @@ import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
+import io.e3fx.app.ui.Hand;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.TreePath;
@@ -22,8 +23,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import javafx.geometry.Point2D;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.Scene;
+import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -66,6 +69,52 @@ class KeyTreeViewTest {
         robot.interact(() -> model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex()))));
         assertThat(lines()).containsExactly("/", "/a", "/a/b", "/a/b/c", "/a/d", "/a/new");
         assertThat(selected().orElseThrow()).isEqualTo("/a/b/c");
+    }
+
+    @Test
+    void clickExpandsADirectoryWithItsOnlyChildAndNeverCollapsesIt(FxRobot robot) {
+        showDirectories(robot);
+
+        robot.clickOn("/a");
+        assertThat(lines()).containsExactly("/", "/a", "/a/b", "/a/b/c", "/a/b/d", "/z");
+        assertThat(selected()).contains("/a");
+        assertThat(model.treeProperty().get().loadedDirectories()).doesNotContain(TreePath.of("/a/b/c"));
+
+        robot.clickOn("b");
+        assertThat(lines()).contains("/a/b/c");
+    }
+
+    @Test
+    void doubleClickExpandsAClosedDirectoryAndCollapsesAnOpenOne(FxRobot robot) {
+        showDirectories(robot);
+
+        robot.doubleClickOn("/z");
+        assertThat(lines()).containsExactly("/", "/a", "/z", "/z/k");
+
+        robot.doubleClickOn("/z");
+        assertThat(lines()).containsExactly("/", "/a", "/z");
+    }
+
+    @Test
+    void selectingADirectoryInAnotherWayLeavesItClosed(FxRobot robot) {
+        showDirectories(robot);
+        Point2D place = FxExtension.onFx(() -> robot.point("/a").query());
+
+        robot.interact(() -> Hand.press(place, true).release());
+        assertThat(selected()).contains("/a");
+        robot.push(KeyCode.DOWN);
+        assertThat(selected()).contains("/z");
+        robot.interact(() -> Hand.approach(place));
+        robot.interact(() -> Hand.press(place).cancel());
+        assertThat(selected()).contains("/a");
+
+        assertThat(lines()).containsExactly("/", "/a", "/z");
+    }
+
+    private void showDirectories(FxRobot robot) {
+        List.of("/a/b/c/k", "/a/b/d", "/z/k").forEach(key -> keys.put(key, "1"));
+        robot.interact(() -> model.open(TreePath.ROOT));
+        FxExtension.flush();
     }
 
     @Test

@@ -117,6 +117,21 @@ class PagesAndCountsTest {
     }
 
     @Test
+    void largeOnlyChildIsNotListedWithItsParent() {
+        keys.putMany(1001, i -> "/big/flat/k" + i, "v");
+        model.open(TreePath.ROOT);
+        settle();
+        model.previews().add(new RowPreviews.Viewport(() -> Stream.of(TreeEntry.directory(BIG, 0)), () -> {}));
+        model.counts().setActive(true);
+        settle();
+
+        model.expand(BIG);
+        settle();
+
+        assertThat(model.treeProperty().get().loadedDirectories()).containsExactly(TreePath.ROOT, BIG);
+    }
+
+    @Test
     void cancelledLoadKeepsItsRowsAndStaysIncomplete() {
         Hold rest = openFirstPage();
 

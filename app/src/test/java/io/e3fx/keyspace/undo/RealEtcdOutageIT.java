@@ -130,6 +130,22 @@ class RealEtcdOutageIT {
     }
 
     @Test
+    void lateDeleteOfDirectoryCanBeUndoneIfItsRepetitionIsCancelled() throws Exception {
+        ModelOperation delete = fill(3).delete(List.of(root + "/a"));
+        run(start(delete), 0, Fault.DELAY_REQUEST);
+        link.beforeWrite(_ -> link.deliver());
+        TaskReport report = resume(delete).run(new ModelRun.Unwatched() {
+            @Override
+            public boolean isCancelled() {
+                return !link.holdsRequests();
+            }
+        });
+        assertThat(report.unknownCount()).isEqualTo(3);
+        settlesAs(delete, 3);
+        undoRestoresAll(delete);
+    }
+
+    @Test
     void lostDeleteOfDirectoryIsForgottenOnceItsKeysAreDeletedOneByOne() throws Exception {
         ModelOperation delete = fill(3).delete(List.of(root + "/a"));
         run(start(delete), 0, Fault.LOSE_REQUEST);

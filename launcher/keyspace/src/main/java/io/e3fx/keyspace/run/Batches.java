@@ -77,6 +77,15 @@ final class Batches implements Mutation.Listener {
         return doubtfulCount;
     }
 
+    /** Counts the unsent steps of the directories that were busy, perhaps because such a transaction had deleted them. */
+    int doubtfulPendingCount() {
+        return (int) busyDirectories.stream()
+                .flatMapToInt(LogRecord.Directory::steps)
+                .filter(sentEarlier::get)
+                .filter(step -> log.state(step) == StepState.PENDING && !log.isOpen(step))
+                .count();
+    }
+
     /** The directories that could not be deleted as a whole, because they were written after the preview. */
     List<LogRecord.Directory> busyDirectories() {
         return busyDirectories;

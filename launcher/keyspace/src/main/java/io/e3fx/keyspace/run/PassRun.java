@@ -83,7 +83,8 @@ public final class PassRun {
         log.publish();
         Batches batches = new Batches(context, log, pass, task);
         Phase end = Phase.INTERRUPTED;
-        int doubtfulCount;
+        int rejectedCount = 0;
+        int pendingCount = 0;
         try {
             boolean isSettled = attempt(() -> {
                 sendAll(batches);
@@ -93,24 +94,29 @@ public final class PassRun {
                 hasLateArrival |= new Settlement(context, log).settleOpen();
                 return true;
             });
-            doubtfulCount = isSettled ? 0 : batches.doubtfulCount();
+            if (!isSettled) {
+                rejectedCount = batches.doubtfulCount();
+                pendingCount = batches.doubtfulPendingCount();
+            }
             end = switch (task.report().end()) {
                 case COMPLETE -> Phase.COMPLETE;
                 case CANCELLED -> Phase.CANCELLED;
                 case STOPPED, UNKNOWN -> Phase.INTERRUPTED;
             };
-            end = doubtfulCount > 0 ? Phase.UNSETTLED : end;
+            if (rejectedCount + pendingCount > 0) {
+                end = Phase.UNSETTLED;
+            }
         } finally {
             log.end(end);
         }
-        if (doubtfulCount > 0) {
-            return withUnknown(task.report(), doubtfulCount);
+        if (end == Phase.UNSETTLED) {
+            return withUnknown(task.report(), rejectedCount, pendingCount);
         }
         return hasLateArrival && end == Phase.COMPLETE ? log.summary().report() : task.report();
     }
 
-    /** Returns the report with some of its conflicts as unknown outcomes. */
-    private static TaskReport withUnknown(TaskReport report, int count) {
+    /** Returns the report with some of its conflicts and its unsent steps as unknown outcomes. */
+    private static TaskReport withUnknown(TaskReport report, int rejectedCount, int pendingCount) {
         return new TaskReport(
                 report.doneCount(),
                 report.totalCount(),
@@ -118,8 +124,8 @@ public final class PassRun {
                 report.failures().stream()
                         .filter(failure -> !failure.isConflict() && !(failure instanceof TaskFailure.Exists))
                         .toList(),
-                report.left().withoutDoubtful(count),
-                report.unknownCount() + count,
+                report.left().withoutDoubtful(rejectedCount),
+                report.unknownCount() + rejectedCount + pendingCount,
                 report.end());
     }
 

@@ -71,9 +71,10 @@ public final class Banners extends HBox {
         setId("banners");
         more.setId("banners-more");
         more.getStyleClass().addAll(Styles.SMALL, Styles.FLAT);
-        slot.setMinWidth(0);
         slot.setPrefWidth(0);
-        getChildren().addAll(slot, more, beside);
+        setMinWidth(0);
+        // A task's Stop must not appear where the user aims at a pane's button, so it is at the other end.
+        getChildren().addAll(beside, slot, more);
         entries.subscribe(this::update);
         slot.hoverProperty().subscribe(_ -> update());
     }
@@ -108,9 +109,17 @@ public final class Banners extends HBox {
         update();
     }
 
-    /** Focuses the first button. */
+    /** Whether a banner is shown, apart from the progress of a task. */
+    public ObservableValue<Boolean> hasBanner() {
+        return slot.visibleProperty();
+    }
+
+    /** Focuses the banner's first button, or else a task's Stop. */
     public void focus() {
-        Drawer.firstFocusable(this).ifPresent(Node::requestFocus);
+        Drawer.firstFocusable(slot)
+                .or(() -> Drawer.firstFocusable(more))
+                .or(() -> Drawer.firstFocusable(beside))
+                .ifPresent(Node::requestFocus);
     }
 
     private void update() {

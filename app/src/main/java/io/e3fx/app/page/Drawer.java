@@ -1,7 +1,6 @@
 package io.e3fx.app.page;
 
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.LinkedHashMap;
@@ -13,9 +12,10 @@ import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -23,8 +23,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 
 /**
- * A collapsible area at the bottom of the Keys page that shows one tool pane at a time. The bar with the pane names is
- * always visible.
+ * A collapsible area at the bottom of the Keys page that shows one tool pane at a time. The window shows the panes'
+ * buttons in its status line.
  */
 public final class Drawer extends BorderPane {
 
@@ -43,9 +43,9 @@ public final class Drawer extends BorderPane {
 
     private final SplitPane split = new SplitPane();
     private final StackPane shown = new StackPane();
-    private final HBox bar = Nodes.row("tool-bar-line");
-    private final HBox names = Nodes.row("tool-names");
-    private final Button collapse;
+    private final HBox buttons = Nodes.unshrinkable(Nodes.row("tool-names"));
+    private final Runnable showPage;
+    private boolean isPageShown = true;
     private final Map<String, Pane> panes = new LinkedHashMap<>();
     private Optional<Pane> open = Optional.empty();
     private Optional<Pane> last = Optional.empty();
@@ -61,8 +61,10 @@ public final class Drawer extends BorderPane {
      *
      * @param above the main area
      * @param divider the main area's share of the height while a pane is open
+     * @param showPage shows the page of this drawer, because the buttons are also visible on the other pages
      */
-    Drawer(Region above, double divider, Texts texts) {
+    Drawer(Region above, double divider, Runnable showPage) {
+        this.showPage = showPage;
         this.divider = divider;
         getStyleClass().add("drawer");
         split.setOrientation(Orientation.VERTICAL);
@@ -80,12 +82,17 @@ public final class Drawer extends BorderPane {
             }
         });
         shown.getStyleClass().add("tool-content");
-        collapse = Nodes.iconButton(Icon.CHEVRON_DOWN, texts.get("tools.close"), this::close);
-        collapse.setId("tools-close");
-        Nodes.show(collapse, false);
-        bar.getChildren().addAll(names, Nodes.spacer(), collapse);
         setCenter(split);
-        setBottom(bar);
+    }
+
+    /** The buttons that open and close the panes. */
+    public Node buttons() {
+        return buttons;
+    }
+
+    void setPageShown(boolean isShown) {
+        isPageShown = isShown;
+        showButtons();
     }
 
     /**
@@ -101,8 +108,13 @@ public final class Drawer extends BorderPane {
         button.getStyleClass().addAll("tool-name", "flat");
         Pane pane = new Pane(button, content);
         button.setOnAction(_ -> toggle(pane));
+        // A crowded status line shows only the icon.
+        button.setOnMouseEntered(_ -> {
+            boolean hidesText = button.getContentDisplay() == ContentDisplay.GRAPHIC_ONLY;
+            button.setTooltip(hidesText ? new Tooltip(button.getText()) : null);
+        });
         panes.put(id, pane);
-        names.getChildren().add(button);
+        buttons.getChildren().add(button);
         return button.textProperty();
     }
 
@@ -112,9 +124,9 @@ public final class Drawer extends BorderPane {
         Nodes.shownWhen(button, button.selectedProperty().or(BooleanExpression.booleanExpression(condition)));
     }
 
-    /** Adds a control to the right end of the bar. */
+    /** Adds a control to the right end of the buttons. */
     public void addControl(Node control) {
-        bar.getChildren().add(control);
+        buttons.getChildren().add(control);
     }
 
     /** Opens and focuses the pane with the given ID. */
@@ -173,11 +185,16 @@ public final class Drawer extends BorderPane {
     }
 
     private void toggle(Pane pane) {
-        if (open.filter(pane::equals).isPresent()) {
+        if (isShown(pane)) {
             close();
         } else {
+            showPage.run();
             show(pane);
         }
+    }
+
+    private boolean isShown(Pane pane) {
+        return isPageShown && open.equals(Optional.of(pane));
     }
 
     private void show(Pane pane) {
@@ -199,10 +216,7 @@ public final class Drawer extends BorderPane {
     }
 
     private void showButtons() {
-        panes.values()
-                .forEach(pane ->
-                        pane.button().setSelected(open.filter(pane::equals).isPresent()));
-        Nodes.show(collapse, open.isPresent());
+        panes.values().forEach(pane -> pane.button().setSelected(isShown(pane)));
     }
 
     /** Focuses the first focusable control. */

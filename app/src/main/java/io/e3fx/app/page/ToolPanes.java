@@ -55,7 +55,7 @@ public final class ToolPanes extends BorderPane {
         getStyleClass().add("tool-panes");
         paletteGroup = texts.get("palette.page");
         banners = new Banners(texts);
-        drawer = new Drawer(keys, divider, texts);
+        drawer = new Drawer(keys, divider, this::showKeys);
 
         HBox tabs = new HBox();
         tabs.getStyleClass().add("section-tabs");
@@ -76,6 +76,8 @@ public final class ToolPanes extends BorderPane {
         if (hasClusterPage) {
             addPage(CLUSTER, texts.get("page.cluster"), Icon.CLUSTER, section);
         }
+
+        pages.shown().subscribe(id -> drawer.setPageShown(id.equals(KEYS)));
 
         body.setMinWidth(0);
         setLeft(rail);

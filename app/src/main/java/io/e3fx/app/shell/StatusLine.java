@@ -19,6 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import javafx.beans.binding.BooleanExpression;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -27,9 +30,15 @@ import javafx.scene.layout.HBox;
 
 /**
  * The status bar. It shows the connection state, followed by the selected tab's banner. If the tab has no banner, the
- * bar shows which member the tab reads from.
+ * bar shows which member the tab reads from. The buttons of the bottom panes are at its end.
  */
 final class StatusLine {
+
+    /** In a narrower line, a banner needs the space of the buttons' texts. */
+    private static final double MIN_WIDTH_FOR_NAMES = 1100;
+
+    /** In a narrower line, it also needs that of a long state, which the banner or the page then explains. */
+    private static final double MIN_WIDTH_FOR_STATE = 800;
 
     private final PageContext context;
     private final IconView icon = new IconView(Icon.HOME);
@@ -38,7 +47,12 @@ final class StatusLine {
     private final Label endpoint = Nodes.label("", "status-text");
 
     private final BorderPane slot = new BorderPane();
-    private final HBox bar = Nodes.row("status-line", indicator, stateLabel, endpoint, Nodes.grow(slot));
+    private final HBox paneButtons = Nodes.unshrinkable(Nodes.row("status-panes"));
+    private final HBox bar = Nodes.row("status-line", indicator, stateLabel, endpoint, Nodes.grow(slot), paneButtons);
+    private final BooleanProperty hasBanner = new SimpleBooleanProperty();
+    private final BooleanProperty isLive = new SimpleBooleanProperty();
+    private final BooleanExpression isCrowded =
+            hasBanner.and(bar.widthProperty().lessThan(MIN_WIDTH_FOR_NAMES));
     private final SequencedMap<Object, NoticeBanner> notices = new LinkedHashMap<>();
     private final Banners welcomeBanners;
     private Banners banners;
@@ -48,6 +62,11 @@ final class StatusLine {
         welcomeBanners = new Banners(context.texts());
         banners = welcomeBanners;
         stateLabel.setId("status-word");
+        Nodes.truncating(endpoint);
+        slot.setMinWidth(0);
+        isCrowded.subscribe(isNow -> Nodes.toggleStyleClass(bar, "crowded", isNow));
+        BooleanExpression lacksSpace = hasBanner.and(bar.widthProperty().lessThan(MIN_WIDTH_FOR_STATE));
+        Nodes.shownWhen(stateLabel, isLive.or(lacksSpace.not()));
         Nodes.shownWhen(
                 endpoint,
                 slot.centerProperty()
@@ -68,6 +87,10 @@ final class StatusLine {
             banners = next;
             endpoint.setText("");
             showNotices();
+            hasBanner.bind(banners.hasBanner());
+            paneButtons
+                    .getChildren()
+                    .setAll(workspace.map(Workspace::paneButtons).stream().toList());
         }
         slot.setCenter(banners);
         if (workspace.isPresent()) {
@@ -180,6 +203,7 @@ final class StatusLine {
         Nodes.toggleStyleClass(indicator, "connecting", shown == Icon.STARTING || shown == Icon.REFRESH);
         Nodes.toggleStyleClass(indicator, "outage", false);
         stateLabel.setText(context.texts().get(text, arguments));
+        isLive.set(shown == Icon.LIVE);
     }
 
     /** A cluster's notice banner. It is reused for later notices, so that its buttons keep their place and focus. */

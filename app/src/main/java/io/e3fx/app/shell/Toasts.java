@@ -12,7 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Bounds;
 import javafx.geometry.Insets;
@@ -45,28 +47,53 @@ final class Toasts extends VBox {
     private static final Duration DURATION_WITH_ACTION = Duration.ofSeconds(10);
 
     private static final int MAX_TOASTS = 3;
-    private static final Insets WINDOW_MARGIN = new Insets(0, 20, 52, 0);
+    private static final Insets WINDOW_MARGIN = new Insets(0, 20, 52, 12);
     private static final double PANE_MARGIN = 12;
 
     private final Scheduler scheduler;
     private final Texts texts;
+    private final ObjectProperty<Bounds> area = new SimpleObjectProperty<>();
 
     Toasts(Scheduler scheduler, Texts texts) {
         this.texts = texts;
         this.scheduler = scheduler;
         getStyleClass().add("toasts");
-        setAlignment(Pos.BOTTOM_RIGHT);
         setPickOnBounds(false);
         setMinSize(0, 0);
     }
 
     /** Uses the corner of this pane instead of the window's, while there is such a pane on the screen. */
     void keepInside(ObservableValue<Node> pane) {
-        ObservableValue<Bounds> bounds =
-                pane.flatMap(node -> Nodes.onScreen(node).flatMap(isShown -> isShown ? boundsInScene(node) : null));
-        paddingProperty()
-                .bind(bounds.flatMap(area -> layoutBoundsProperty().map(_ -> marginFor(area)))
-                        .orElse(WINDOW_MARGIN));
+        area.bind(pane.flatMap(node -> Nodes.onScreen(node).flatMap(isShown -> isShown ? boundsInScene(node) : null)));
+        area.subscribe((_, _) -> requestLayout());
+    }
+
+    /** Toasts that are too tall for their area would cover the buttons above it, so they go to the other corner. */
+    @Override
+    protected void layoutChildren() {
+        Bounds inside = area.get();
+        if (getChildren().isEmpty()) {
+            return;
+        }
+        if (inside == null) {
+            place(Pos.BOTTOM_RIGHT, WINDOW_MARGIN);
+        } else if (heightOfToasts() + PANE_MARGIN <= inside.getHeight()) {
+            place(Pos.BOTTOM_RIGHT, marginFor(inside));
+        } else {
+            place(Pos.BOTTOM_LEFT, WINDOW_MARGIN);
+        }
+        super.layoutChildren();
+    }
+
+    private void place(Pos corner, Insets margin) {
+        setAlignment(corner);
+        if (!margin.equals(getPadding())) {
+            setPadding(margin);
+        }
+    }
+
+    private double heightOfToasts() {
+        return computePrefHeight(getWidth()) - snappedTopInset() - snappedBottomInset();
     }
 
     private static ObservableValue<Bounds> boundsInScene(Node node) {

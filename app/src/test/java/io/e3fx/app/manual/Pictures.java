@@ -278,7 +278,7 @@ class Pictures {
         tool("requests");
         tool("changes");
         events();
-        fire("#tools-close");
+        fire(".tool-names > .tool-name:selected");
     }
 
     private void experiments() throws Exception {
@@ -330,7 +330,7 @@ class Pictures {
         run(AppCommand.COMPARE);
         fire("#tool-drafts");
         picture("drafts");
-        fire("#tools-close");
+        fire(".tool-names > .tool-name:selected");
         put(DATABASE, theirs);
         driver.await("the notification is shown", () -> showsText("banner.changed.title"));
         picture("changed-meanwhile");
@@ -441,7 +441,7 @@ class Pictures {
         driver.await("the notification is shown", () -> driver.isUsable("#notice"));
         picture("notice");
         fire("#notice-close");
-        fire("#tools-close");
+        fire(".tool-names > .tool-name:selected");
     }
 
     private void menus() throws Exception {

@@ -201,13 +201,12 @@ class WorkspaceTest {
         kit.clock().advance(Duration.ofSeconds(10));
         robot.interact(() -> {
             workspace.getScene().getWindow().setHeight(560);
-            ((ToggleButton) workspace.lookup("#tool-requests")).fire();
+            ((ToggleButton) workspace.paneButtons().lookup("#tool-requests")).fire();
         });
         expect(() -> workspace.cluster().statusProperty().get().isConnected());
         Drawer tools = panes().drawer();
         expect(() -> ((Region) workspace.lookup("#key-tree")).getHeight() > 140);
-        expect(() -> tools.getCenter().getBoundsInParent().getMaxY()
-                <= tools.getBottom().getBoundsInParent().getMinY());
+        expect(() -> tools.getCenter().getBoundsInParent().getMaxY() <= tools.getHeight());
     }
 
     private ToolPanes panes() {

@@ -136,8 +136,13 @@ public final class KeyTabsView extends HBox implements AutoCloseable {
      */
     @Override
     protected void layoutChildren() {
-        double excess = strip.prefWidth(-1) - getWidth() + snappedLeftInset() + snappedRightInset();
-        Nodes.show(all, excess > 0);
+        double wanted = snappedLeftInset() + snappedRightInset();
+        for (Node child : getManagedChildren()) {
+            if (!child.equals(all)) {
+                wanted += snapSizeX(child.prefWidth(-1));
+            }
+        }
+        Nodes.show(all, wanted > getWidth());
         super.layoutChildren();
     }
 

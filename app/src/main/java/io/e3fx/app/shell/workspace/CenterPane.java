@@ -163,6 +163,17 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         return directory;
     }
 
+    /** The value or the table, without the bars around it. */
+    ObservableValue<Node> toastArea() {
+        ObservableValue<Node> value = editor.value().areaAboveProblems().orElse(editor.value());
+        ObservableValue<Node> ofEditor = editor.showsValue()
+                .flatMap(showsValue -> showsValue ? value : null)
+                .orElse(editor);
+        ObservableValue<Node> ofOthers =
+                content.shownProperty().map(shown -> shown.equals(directory) ? directory.table() : shown);
+        return content.shownProperty().flatMap(shown -> shown.equals(editor) ? ofEditor : ofOthers);
+    }
+
     /** The pane that contains the {@link EmptyKeyspace}. */
     Node emptyPane() {
         return emptyPane;

@@ -238,11 +238,9 @@ final class KeysPage implements AutoCloseable {
     }
 
     ObservableValue<Node> toastArea() {
-        ObservableValue<Node> area = center.editor()
-                .showsValue()
-                .flatMap(showsValue -> showsValue ? center.editor().value().areaAboveProblems() : null)
-                .orElse(center);
-        return center.hasDetailsProperty().flatMap(hasDetails -> hasDetails ? area : null);
+        return slot.shownProperty()
+                .flatMap(shown -> shown.equals(split) ? center.toastArea() : null)
+                .orElse(slot);
     }
 
     boolean closeShownTab() {

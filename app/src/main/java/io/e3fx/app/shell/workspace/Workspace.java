@@ -231,7 +231,12 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         return panes.banners();
     }
 
-    /** The pane in which toasts cover no syntax error, Details or its button. The value is null if there are no details. */
+    /** Returns the buttons of the bottom panes, which the window places in the status line. */
+    public Node paneButtons() {
+        return panes.drawer().buttons();
+    }
+
+    /** The part of the Keys page in which toasts cover no button, syntax error or pane. */
     public ObservableValue<Node> toastArea() {
         return keysPage.toastArea();
     }

@@ -200,8 +200,7 @@ public final class KnownCluster {
     private String attempt(ClusterCommand command, NodeRuntime runtime, MemberAdmins admins)
             throws ClusterException, InterruptedException {
         Optional<OwnerLink> owner = OwnerLink.find(files);
-        if (command instanceof ClusterCommand.Admin admin
-                && owner.filter(OwnerLink::speaksHttp).isEmpty()) {
+        if (command instanceof ClusterCommand.Admin admin && owner.isEmpty()) {
             return executeHere(admin, admins);
         }
         Optional<String> response = owner.isPresent() ? send(owner.get(), command) : Optional.empty();

@@ -20,7 +20,7 @@ import java.util.Map;
 /**
  * The server's side of a connection that carries one HTTP/1.1 request without a body. Confined to one thread.
  *
- * <p>The JDK's server is not used, because it cannot respond to {@link OwnerPort#GREETING}.
+ * <p>The JDK's server is not used, because its threads wake up while it is idle.
  */
 final class ControlConnection {
 
@@ -51,7 +51,7 @@ final class ControlConnection {
         socket.setTcpNoDelay(true);
     }
 
-    String readLine() throws IOException {
+    private String readLine() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         for (int next = read(); next != '\n'; next = read()) {
             if (++readBytes > MAX_REQUEST_BYTES) {
@@ -62,9 +62,8 @@ final class ControlConnection {
         return line.toString(UTF_8).strip();
     }
 
-    /** Reads the rest of the request that starts with the given line. */
-    Request readRequest(String firstLine) throws IOException {
-        String[] parts = firstLine.split(" ", -1);
+    Request readRequest() throws IOException {
+        String[] parts = readLine().split(" ", -1);
         if (parts.length != 3 || !parts[2].startsWith("HTTP/1.")) {
             throw new ControlError(Status.INVALID, "the request is not valid HTTP/1.1");
         }
@@ -106,7 +105,7 @@ final class ControlConnection {
         }
     }
 
-    void write(String text) throws IOException {
+    private void write(String text) throws IOException {
         socket.getOutputStream().write(text.getBytes(UTF_8));
     }
 

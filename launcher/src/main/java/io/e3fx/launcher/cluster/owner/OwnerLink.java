@@ -1,5 +1,7 @@
 package io.e3fx.launcher.cluster.owner;
 
+import java.net.ConnectException;
+import java.io.EOFException;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -27,9 +29,8 @@ import java.util.function.BooleanSupplier;
  *
  * @param port the port on which the owner accepts commands
  * @param secret authenticates each command
- * @param speaksHttp false if the owner is an earlier release, which has no control API
  */
-public record OwnerLink(int port, String secret, boolean speaksHttp) {
+public record OwnerLink(int port, String secret) {
 
     /** When an owner releases its cluster to a process that asks for it. The names are part of the protocol. */
     public enum Release {
@@ -50,8 +51,8 @@ public record OwnerLink(int port, String secret, boolean speaksHttp) {
 
     /**
      * Finds the cluster's owner, if any. The port is probed, because a killed owner leaves its port file behind and
-     * another program may now use the port. If the probe times out, the owner is returned as long as its process
-     * exists.
+     * another program may now use the port. If the port is open but does not confirm the secret, the owner is returned as
+     * long as its process exists.
      */
     public static Optional<OwnerLink> find(ClusterFiles files) {
         return find(
@@ -66,7 +67,7 @@ public record OwnerLink(int port, String secret, boolean speaksHttp) {
     }
 
     private static Optional<OwnerLink> find(Path portFile, BooleanSupplier processExists) {
-        return read(portFile).flatMap(link -> link.greet(processExists));
+        return read(portFile).filter(link -> link.isOwner(processExists));
     }
 
     /** Reads a port file, without checking that its port is open. */
@@ -74,7 +75,7 @@ public record OwnerLink(int port, String secret, boolean speaksHttp) {
         try {
             String[] words = Files.readString(portFile).trim().split(" ", -1);
             return words.length == 2
-                    ? Optional.of(new OwnerLink(Integer.parseInt(words[0]), words[1], true))
+                    ? Optional.of(new OwnerLink(Integer.parseInt(words[0]), words[1]))
                     : Optional.empty();
         } catch (IOException | NumberFormatException _) {
             return Optional.empty();
@@ -101,34 +102,22 @@ public record OwnerLink(int port, String secret, boolean speaksHttp) {
         }
     }
 
-    private Optional<OwnerLink> greet(BooleanSupplier processExists) {
-        try (Socket socket = Sockets.direct()) {
-            connect(socket, GREETING_DEADLINE);
-            String response = exchange(socket, secret + " " + OwnerPort.GREETING + "\n");
-            return response.startsWith(OwnerPort.OK)
-                    ? Optional.of(new OwnerLink(port, secret, response.equals(OwnerPort.SPEAKS_HTTP)))
-                    : Optional.empty();
-        } catch (SocketTimeoutException _) {
-            // Either the owner is paused, or it was killed and an unresponsive program now uses its port. Check the
-            // owner's process to tell which.
-            return processExists.getAsBoolean() ? Optional.of(this) : Optional.empty();
+    private boolean isOwner(BooleanSupplier processExists) {
+        try {
+            return post(OwnerPort.GREETING, GREETING_DEADLINE).equals(OwnerPort.GREETED);
+        } catch (SocketTimeoutException | ClusterException _) {
+            // Either the owner is paused or of an earlier release, or it was killed and another program has its port.
+            return processExists.getAsBoolean();
         } catch (IOException _) {
-            return Optional.empty();
+            return false;
         }
     }
 
     /** Asks the owner to release the cluster if it is idle. Earlier releases and a paused owner reject that. */
     public Release requestRelease() {
-        try (Socket socket = Sockets.direct()) {
-            connect(socket, GREETING_DEADLINE);
-            String response = exchange(socket, secret + " " + OwnerPort.RELEASE + "\n");
-            for (Release release : Release.values()) {
-                if (response.equals(OwnerPort.OK + release.name())) {
-                    return release;
-                }
-            }
-            return response.isEmpty() ? Release.NOW : Release.REJECTED;
-        } catch (SocketTimeoutException _) {
+        try {
+            return Release.valueOf(post(OwnerPort.RELEASE, GREETING_DEADLINE));
+        } catch (SocketTimeoutException | ClusterException | IllegalArgumentException _) {
             return Release.REJECTED;
         } catch (IOException _) {
             // The owner has just closed its port.
@@ -143,25 +132,29 @@ public record OwnerLink(int port, String secret, boolean speaksHttp) {
      * @throws ClusterException with the owner's error message if the command fails
      */
     public Optional<String> send(ClusterCommand command) throws ClusterException {
-        try (Socket socket = Sockets.direct()) {
-            connect(socket, RESPONSE_DEADLINE);
-            CommandWords words = CommandCodec.format(command);
-            return Optional.of(speaksHttp ? post(socket, words) : sendLine(socket, words));
-        } catch (java.net.ConnectException _) {
+        try {
+            return Optional.of(post(CommandCodec.format(command).target(), RESPONSE_DEADLINE));
+        } catch (ConnectException _) {
             return Optional.empty();
+        } catch (EOFException _) {
+            throw new ClusterException("the process that owns the cluster exited before it completed the command");
         } catch (IOException e) {
             throw new ClusterException("the process that owns the cluster did not respond: " + e.getMessage(), e);
         }
     }
 
-    private String post(Socket socket, CommandWords command) throws IOException, ClusterException {
-        String[] headAndBody = exchange(
-                        socket,
-                        "POST " + command.target() + " HTTP/1.1\r\nHost: 127.0.0.1:" + port
-                                + "\r\nAuthorization: Bearer " + secret + "\r\nConnection: close\r\n\r\n")
-                .split("\r\n\r\n", 2);
+    /** Returns the message of the response. */
+    private String post(String target, Duration responseDeadline) throws IOException, ClusterException {
+        String response = exchange(
+                "POST " + target + " HTTP/1.1\r\nHost: 127.0.0.1:" + port + "\r\nAuthorization: Bearer " + secret
+                        + "\r\nConnection: close\r\n\r\n",
+                responseDeadline);
+        if (!response.isEmpty() && !response.startsWith("HTTP/")) {
+            throw new ClusterException("an earlier release of e3fx runs this cluster: quit that program, and start the cluster with this release");
+        }
+        String[] headAndBody = response.split("\r\n\r\n", 2);
         if (headAndBody.length < 2) {
-            throw exited();
+            throw new EOFException();
         }
         JsonObject body = JsonObject.parse(headAndBody[1]);
         return body.get("message", String.class).orElseThrow(() -> failure(body));
@@ -177,32 +170,12 @@ public record OwnerLink(int port, String secret, boolean speaksHttp) {
                 .orElseGet(() -> new ClusterException(body.text("error")));
     }
 
-    /** Sends a command to an earlier release, for which a command without options is a line of the same words. */
-    private String sendLine(Socket socket, CommandWords command) throws IOException, ClusterException {
-        if (!command.options().isEmpty()) {
-            throw new ClusterException("an earlier release of e3fx runs this cluster: restart it with this release");
+    private String exchange(String request, Duration responseDeadline) throws IOException {
+        try (Socket socket = Sockets.direct()) {
+            socket.connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), (int) CONNECT_DEADLINE.toMillis());
+            socket.setSoTimeout((int) responseDeadline.toMillis());
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).trim();
         }
-        String response = exchange(socket, secret + " " + String.join(" ", command.words()) + "\n");
-        if (response.startsWith(OwnerPort.OK)) {
-            return response.substring(OwnerPort.OK.length());
-        }
-        throw response.startsWith(OwnerPort.ERROR)
-                ? new ClusterException(response.substring(OwnerPort.ERROR.length()))
-                : exited();
-    }
-
-    private static ClusterException exited() {
-        return new ClusterException("the process that owns the cluster exited before it completed the command");
-    }
-
-    private void connect(Socket socket, Duration responseDeadline) throws IOException {
-        socket.connect(
-                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), (int) CONNECT_DEADLINE.toMillis());
-        socket.setSoTimeout((int) responseDeadline.toMillis());
-    }
-
-    private static String exchange(Socket socket, String line) throws IOException {
-        socket.getOutputStream().write(line.getBytes(StandardCharsets.UTF_8));
-        return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).trim();
     }
 }

@@ -36,20 +36,14 @@ import java.util.function.Supplier;
  */
 public final class OwnerPort implements AutoCloseable {
 
-    /**
-     * The line that follows the secret in place of a request, to check that the owner responds. All releases understand
-     * it, so none mistakes another's owner for no owner.
-     */
-    static final String GREETING = "hello";
+    /** The target that checks that the owner responds. It needs the secret. */
+    static final String GREETING = "/owner/hello";
 
-    /** The line that follows the secret to ask for the cluster. The response is an {@link OwnerLink.Release}. */
-    static final String RELEASE = "release";
+    /** The response to the greeting. */
+    static final String GREETED = "e3fx owns the cluster";
 
-    static final String OK = "ok ";
-    static final String ERROR = "error ";
-
-    /** The response to the greeting. Owners that predate HTTP respond with {@code ok hello}. */
-    static final String SPEAKS_HTTP = OK + "http";
+    /** The target that asks for the cluster. It needs the secret, and the response is an {@link OwnerLink.Release}. */
+    static final String RELEASE = "/owner/release";
 
     private static final int SECRET_BYTES = 32;
 
@@ -88,7 +82,7 @@ public final class OwnerPort implements AutoCloseable {
         byte[] random = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(random);
         this.socket = new ServerSocket(0, MAX_CONCURRENT_COMMANDS, InetAddress.ofLiteral("127.0.0.1"));
-        this.link = new OwnerLink(socket.getLocalPort(), HexFormat.of().formatHex(random), true);
+        this.link = new OwnerLink(socket.getLocalPort(), HexFormat.of().formatHex(random));
     }
 
     public void open() throws IOException {
@@ -154,18 +148,7 @@ public final class OwnerPort implements AutoCloseable {
 
     private void respond(ControlConnection connection) throws IOException {
         try {
-            String line = connection.readLine();
-            String[] words = line.split(" ", 2);
-            if (words.length == 2 && isEqual(words[0], link.secret())) {
-                connection.write(
-                        switch (words[1]) {
-                            case GREETING -> SPEAKS_HTTP + "\n";
-                            case RELEASE -> OK + release.get().name() + "\n";
-                            default -> ERROR + "a newer release of e3fx runs this cluster: use that release\n";
-                        });
-            } else {
-                connection.respond(Status.OK, execute(connection.readRequest(line)));
-            }
+            connection.respond(Status.OK, execute(connection.readRequest()));
         } catch (ControlError e) {
             connection.reject(e.status(), message(e));
         } catch (NoSuchElementException e) {
@@ -190,6 +173,12 @@ public final class OwnerPort implements AutoCloseable {
 
     private JsonObject execute(ControlConnection.Request request) throws ClusterException, InterruptedException {
         boolean hasSecret = admit(request);
+        if (hasSecret && request.target().equals(GREETING)) {
+            return JsonObject.EMPTY.with("message", GREETED);
+        }
+        if (hasSecret && request.target().equals(RELEASE)) {
+            return JsonObject.EMPTY.with("message", release.get().name());
+        }
         CommandWords words = CommandWords.ofTarget(request.target());
         ClusterCommand command = CommandCodec.parse(words, "");
         if (!hasSecret && !isForTests(command)) {

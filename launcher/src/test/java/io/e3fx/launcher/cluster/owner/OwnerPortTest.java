@@ -108,7 +108,7 @@ class OwnerPortTest {
     @Test
     void rejectsRequestWithWrongSecret() throws Exception {
         OwnerLink link = OwnerLink.find(files).orElseThrow();
-        OwnerLink guess = new OwnerLink(link.port(), "0".repeat(link.secret().length()), true);
+        OwnerLink guess = new OwnerLink(link.port(), "0".repeat(link.secret().length()));
 
         assertThatThrownBy(() -> guess.send(new ClusterCommand.Down()))
                 .hasMessageContaining("token is missing or wrong");
@@ -166,34 +166,45 @@ class OwnerPortTest {
     }
 
     @Test
-    void earlierReleaseFindsOwnerButCannotCommandIt() throws Exception {
-        OwnerLink link = link();
-
-        assertThat(raw(link.port(), link.secret() + " hello\n")).startsWith("ok ");
-        assertThat(raw(link.port(), link.secret() + " down\n")).startsWith("error a newer release");
+    void controlTokenCannotTakeTheCluster() throws Exception {
+        assertThat(post(OwnerPort.RELEASE, "")).startsWith("HTTP/1.1 404");
     }
 
     @Test
-    void findsAndStopsOwnerOfEarlierRelease() throws Exception {
-        try (ServerSocket earlier = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-            Files.writeString(files.commandPortFile(), earlier.getLocalPort() + " secret\n");
-            FutureTask<List<String>> lines =
-                    new FutureTask<>(() -> List.of(respond(earlier, "ok hello"), respond(earlier, "ok stopped")));
-            Thread.ofPlatform().start(lines);
+    void commandsAnOwnerOfRelease110() throws Exception {
+        String unknown = "HTTP/1.1 404 Not Found\r\n\r\n{\"error\":\"unknown command 'owner'\"}";
+        try (ServerSocket _ = earlierOwner(unknown, unknown, "HTTP/1.1 200 OK\r\n\r\n{\"message\":\"stopped\"}")) {
+            OwnerLink link = OwnerLink.find(files).orElseThrow();
 
-            assertThat(OwnerLink.find(files).orElseThrow().send(new ClusterCommand.Down()))
-                    .contains("stopped");
-            assertThat(lines.get()).containsExactly("secret hello", "secret down");
+            assertThat(link.requestRelease()).isEqualTo(OwnerLink.Release.REJECTED);
+            assertThat(link.send(new ClusterCommand.Down())).contains("stopped");
         }
     }
 
-    private static String respond(ServerSocket server, String response) throws Exception {
-        try (Socket socket = server.accept()) {
-            ControlConnection connection = new ControlConnection(socket);
-            String line = connection.readLine();
-            connection.write(response + "\n");
-            return line;
+    @Test
+    void asksToRestartAnOwnerWithoutTheControlApi() throws Exception {
+        try (ServerSocket _ = earlierOwner("error no", "error no")) {
+            OwnerLink link = OwnerLink.find(files).orElseThrow();
+
+            assertThatThrownBy(() -> link.send(new ClusterCommand.Down())).hasMessageContaining("quit that program");
         }
+    }
+
+    /** Publishes a port that gives these responses in turn, with this process as its owner. */
+    private ServerSocket earlierOwner(String... responses) throws Exception {
+        ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
+        files.saveOwner(List.of());
+        Files.writeString(files.commandPortFile(), server.getLocalPort() + " secret\n");
+        Thread.ofPlatform().start(new FutureTask<>(() -> {
+            for (String response : responses) {
+                try (Socket socket = server.accept()) {
+                    var _ = new ControlConnection(socket).readRequest();
+                    socket.getOutputStream().write((response + "\n").getBytes(StandardCharsets.UTF_8));
+                }
+            }
+            return null;
+        }));
+        return server;
     }
 
     private String post(String target, String headers) throws Exception {

@@ -329,22 +329,13 @@ final class ConnectFields extends VBox {
         colour.setValue(connection.colour());
         api.setValue(connection.api());
         keychain.setSelected(connection.secrets() == Connection.Secrets.KEYCHAIN);
-        address.setText(form.addresses());
         storedAddresses = connection.name().isEmpty() ? "" : form.addresses();
-        user.setText(form.user());
-        ssh.setText(form.ssh());
-        sshKey.textField().setText(form.sshKey());
-        command.setText(form.command());
-        metrics.setText(form.metrics());
-        location.setValue(form.files().location());
-        ca.textField().setText(form.files().ca());
-        certificate.textField().setText(form.files().certificate());
-        key.textField().setText(form.files().key());
-        keyPassword.setText(form.files().password());
-        skipTlsVerify.setSelected(form.files().check() == TlsFiles.Check.OFF);
-        serverName.setText(form.files().serverName());
-        mapping.setText(form.mapping());
-        start.setText(form.start());
+        for (FormText field : FormText.values()) {
+            input(field).setText(form.text(field));
+        }
+        location.setValue(form.location());
+        keyPassword.setText(form.passwords().key());
+        skipTlsVerify.setSelected(form.check() == TlsFiles.Check.OFF);
         separator.setValue(form.separator());
         readOnly.setSelected(form.cautions().contains(WriteCaution.READ_ONLY));
         knownPassword.show(form);
@@ -352,7 +343,10 @@ final class ConnectFields extends VBox {
 
     /** Builds a connection from the current input. */
     Connection connection() {
-        String typed = address.getText().isBlank() ? address.getPromptText() : address.getText();
+        Map<FormText, String> texts = FormText.collect(field -> input(field).getText());
+        if (address.getText().isBlank()) {
+            texts.put(FormText.ADDRESSES, address.getPromptText());
+        }
         return new Connection(
                 name.getText(),
                 group.getText(),
@@ -361,25 +355,29 @@ final class ConnectFields extends VBox {
                 api.getValue(),
                 keychain.isSelected() ? Connection.Secrets.KEYCHAIN : Connection.Secrets.ASKED,
                 new ConnectForm(
-                        typed,
-                        user.getText(),
-                        password.getText(),
-                        new ConnectForm.Files(
-                                ca.textField().getText(),
-                                certificate.textField().getText(),
-                                key.textField().getText(),
-                                keyPassword.getText(),
-                                skipTlsVerify.isSelected() ? TlsFiles.Check.OFF : TlsFiles.Check.ON,
-                                location.getValue(),
-                                serverName.getText()),
-                        mapping.getText(),
-                        start.getText(),
+                        texts,
+                        new ConnectForm.Passwords(password.getText(), keyPassword.getText()),
+                        skipTlsVerify.isSelected() ? TlsFiles.Check.OFF : TlsFiles.Check.ON,
+                        location.getValue(),
                         Connection.cautions(kind.getValue(), readOnly.isSelected()),
-                        separator.getValue(),
-                        ssh.getText(),
-                        command.getText(),
-                        metrics.getText(),
-                        sshKey.textField().getText()));
+                        separator.getValue()));
+    }
+
+    private TextInputControl input(FormText field) {
+        return switch (field) {
+            case ADDRESSES -> address;
+            case SSH -> ssh;
+            case SSH_KEY -> sshKey.textField();
+            case COMMAND -> command;
+            case METRICS -> metrics;
+            case USER -> user;
+            case CA -> ca.textField();
+            case CERTIFICATE -> certificate.textField();
+            case KEY -> key.textField();
+            case SERVER_NAME -> serverName;
+            case MAPPING -> mapping;
+            case START -> start;
+        };
     }
 
     private static HBox row(Node... fields) {

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,92 +33,37 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The unparsed input of the Connect dialog. Immutable; {@code toString} omits the password.
+ * The unparsed input of the Connect dialog. Immutable; {@code toString} omits the passwords.
  *
- * @param addresses client URLs, separated by commas
- * @param user the etcd user; may be empty
- * @param files the TLS settings
- * @param mapping lines of {@code advertised = reachable}
- * @param start the directory to show, or empty for all keys
+ * @param texts the stored texts; a missing one is empty
+ * @param check whether the server's certificate is verified
  * @param separator the character between the segments of a key
- * @param ssh the SSH host, or empty for a direct connection
- * @param command the tunnel command; may be empty
- * @param metrics the URL of a separate metrics listener; may be empty
- * @param sshKey the private key file for the SSH host; may be empty
  */
 public record ConnectForm(
-        String addresses,
-        String user,
-        String password,
-        Files files,
-        String mapping,
-        String start,
+        Map<FormText, String> texts,
+        Passwords passwords,
+        TlsFiles.Check check,
+        Location location,
         Set<WriteCaution> cautions,
-        char separator,
-        String ssh,
-        String command,
-        String metrics,
-        String sshKey) {
+        char separator) {
 
     public ConnectForm {
-        ssh = ssh.strip();
-        command = command.strip();
-        metrics = metrics.strip();
-        sshKey = ssh.isEmpty() ? "" : sshKey.strip();
-        if (ssh.isEmpty()) {
-            files = files.with(files.password(), Location.LOCAL);
+        Map<FormText, String> given = texts;
+        Map<FormText, String> all = FormText.collect(field -> field.normalize(given.getOrDefault(field, "")));
+        if (given.getOrDefault(FormText.SSH, "").isBlank()) {
+            all.put(FormText.SSH_KEY, "");
+            location = Location.LOCAL;
         }
+        texts = Map.copyOf(all);
     }
 
-    /**
-     * The TLS settings. Each string may be empty.
-     *
-     * @param ca a PEM file with the trusted CA certificates
-     * @param certificate a PEM or PKCS #12 file with the client certificate
-     * @param key a PEM file with the client's private key
-     * @param password the password of the private key
-     * @param check whether the server's certificate is verified
-     * @param serverName the name that the server's certificate must have, instead of the URL's host
-     */
-    public record Files(
-            String ca,
-            String certificate,
-            String key,
-            String password,
-            TlsFiles.Check check,
-            Location location,
-            String serverName) {
-
-        public Files {
-            serverName = serverName.strip();
-        }
-
-        public static Files none() {
-            return new Files("", "", "", "", TlsFiles.Check.ON, Location.LOCAL, "");
-        }
-
-        static Files of(TlsFiles files, Location location) {
-            return new Files(
-                    text(files.trustedCa()),
-                    text(files.certificate()),
-                    text(files.key()),
-                    "",
-                    files.check(),
-                    location,
-                    files.serverName().orElse(""));
-        }
-
-        private Files with(String otherPassword, Location otherLocation) {
-            return new Files(ca, certificate, key, otherPassword, check, otherLocation, serverName);
-        }
-
-        private static String text(Optional<Path> file) {
-            return file.map(Path::toString).orElse("");
-        }
+    /** The passwords of the user and of the private key, which are never stored with the form. Each may be empty. */
+    public record Passwords(String user, String key) {
+        public static final Passwords NONE = new Passwords("", "");
 
         @Override
         public String toString() {
-            return "Files[" + ca + ", " + certificate + ", " + key + "]";
+            return "Passwords";
         }
     }
 
@@ -160,59 +106,72 @@ public record ConnectForm(
     }
 
     public static ConnectForm of(String addresses, char separator) {
-        return new ConnectForm(addresses, "", "", Files.none(), "", "", Set.of(), separator, "", "", "", "");
+        return new ConnectForm(
+                Map.of(FormText.ADDRESSES, addresses),
+                Passwords.NONE,
+                TlsFiles.Check.ON,
+                Location.LOCAL,
+                Set.of(),
+                separator);
+    }
+
+    public String text(FormText field) {
+        return texts.getOrDefault(field, "");
+    }
+
+    public String addresses() {
+        return text(FormText.ADDRESSES);
+    }
+
+    public String user() {
+        return text(FormText.USER);
+    }
+
+    public String password() {
+        return passwords.user();
+    }
+
+    public String start() {
+        return text(FormText.START);
+    }
+
+    public String ssh() {
+        return text(FormText.SSH);
+    }
+
+    public String command() {
+        return text(FormText.COMMAND);
+    }
+
+    public ConnectForm with(FormText field, String text) {
+        Map<FormText, String> changed = new EnumMap<>(texts);
+        changed.put(field, text);
+        return new ConnectForm(changed, passwords, check, location, cautions, separator);
     }
 
     /** Returns a copy with the given passwords for the user and the private key. */
     public ConnectForm withPasswords(String userPassword, String keyPassword) {
-        return new ConnectForm(
-                addresses,
-                user,
-                userPassword,
-                files.with(keyPassword, files.location()),
-                mapping,
-                start,
-                cautions,
-                separator,
-                ssh,
-                command,
-                metrics,
-                sshKey);
+        return new ConnectForm(texts, new Passwords(userPassword, keyPassword), check, location, cautions, separator);
     }
 
     /** Returns a copy with more client URLs after the present ones. */
     public ConnectForm withMoreAddresses(List<Endpoint> others) {
-        StringBuilder all = new StringBuilder(addresses.replaceFirst("[,\\s]+$", ""));
+        StringBuilder all = new StringBuilder(addresses().replaceFirst("[,\\s]+$", ""));
         others.forEach(other -> all.append(',').append(other));
-        return new ConnectForm(
-                all.toString(),
-                user,
-                password,
-                files,
-                mapping,
-                start,
-                cautions,
-                separator,
-                ssh,
-                command,
-                metrics,
-                sshKey);
+        return with(FormText.ADDRESSES, all.toString());
     }
 
     public boolean hasTunnel() {
-        return !ssh.isEmpty() || !command.isEmpty();
+        return !ssh().isEmpty() || !command().isEmpty();
     }
 
     /** Returns a copy for another user, without that user's password. */
     public ConnectForm withLogin(String otherUser, String directory) {
-        return new ConnectForm(
-                addresses, otherUser, "", files, mapping, directory, cautions, separator, ssh, command, metrics,
-                sshKey);
+        return with(FormText.USER, otherUser).with(FormText.START, directory).withPasswords("", passwords.key());
     }
 
     public ConnectForm withCautions(Set<WriteCaution> others) {
-        return new ConnectForm(
-                addresses, user, password, files, mapping, start, others, separator, ssh, command, metrics, sshKey);
+        return new ConnectForm(texts, passwords, check, location, others, separator);
     }
 
     /** Returns a copy that is read-only if either form is. */
@@ -242,7 +201,7 @@ public record ConnectForm(
     }
 
     public boolean hasUserOf(ConnectForm other) {
-        return user.strip().equals(other.user.strip());
+        return user().strip().equals(other.user().strip());
     }
 
     /** Whether this form may get the other's password without asking: it has that user, and one of those addresses. */
@@ -252,7 +211,7 @@ public record ConnectForm(
 
     /** Whether the form has a user name but no password. */
     public boolean lacksPassword() {
-        return !user.isBlank() && password.isEmpty();
+        return !user().isBlank() && password().isEmpty();
     }
 
     /**
@@ -263,26 +222,26 @@ public record ConnectForm(
      */
     public ConnectionSettings access(Tunnels tunnels)
             throws InvalidFieldException, TunnelException, InterruptedException {
-        if (!command.isEmpty()) {
-            if (!ssh.isEmpty()) {
+        if (!command().isEmpty()) {
+            if (!ssh().isEmpty()) {
                 throw new InvalidFieldException(Field.TWO_TUNNELS, "");
             }
             ConnectionSettings access = parse(TlsFiles.Source.LOCAL);
-            return access.withTunnel(tunnels.to(TunnelCommand.parse(command, access.endpoints())));
+            return access.withTunnel(tunnels.to(TunnelCommand.parse(command(), access.endpoints())));
         }
-        if (ssh.isEmpty()) {
+        if (ssh().isEmpty()) {
             return access();
         }
         SshHost host = sshHost();
-        List<String> paths = Stream.of(files.ca(), files.certificate(), files.key())
+        List<String> paths = Stream.of(text(FormText.CA), text(FormText.CERTIFICATE), text(FormText.KEY))
                 .filter(path -> !path.isBlank())
                 .map(ConnectForm::remotePath)
                 .distinct()
                 .toList();
-        if (files.location() == Location.LOCAL || paths.isEmpty()) {
+        if (location == Location.LOCAL || paths.isEmpty()) {
             return parse(TlsFiles.Source.LOCAL).withTunnel(tunnels.to(host));
         }
-        RemoteFiles remote = new RemoteFiles(paths, files.location() == Location.SUDO);
+        RemoteFiles remote = new RemoteFiles(paths, location == Location.SUDO);
         ProcessTunnel tunnel = tunnels.to(new Route.Ssh(host, remote));
         try (var _ = tunnel.hold()) {
             TunnelException.check(tunnel.open());
@@ -292,20 +251,21 @@ public record ConnectForm(
 
     /** The tunnel's SSH host; empty if there is none, or it is invalid. */
     public Optional<SshHost> validSshHost() {
-        return SshHost.isValid(ssh) ? Optional.of(new SshHost(ssh, sshKey)) : Optional.empty();
+        return SshHost.isValid(ssh()) ? Optional.of(new SshHost(ssh(), text(FormText.SSH_KEY))) : Optional.empty();
     }
 
     private SshHost sshHost() throws InvalidFieldException {
-        if (!SshHost.isValid(ssh)) {
-            throw new InvalidFieldException(Field.SSH, ssh);
+        if (!SshHost.isValid(ssh())) {
+            throw new InvalidFieldException(Field.SSH, ssh());
         }
+        String sshKey = text(FormText.SSH_KEY);
         // A relative path would depend on where the app was started.
         File key = new File(HomeDirectory.expand(sshKey));
         boolean isReadable = key.isAbsolute() && key.isFile() && key.canRead();
         if (!sshKey.isEmpty() && !isReadable) {
             throw new InvalidFieldException(Field.SSH_KEY, sshKey);
         }
-        return new SshHost(ssh, sshKey);
+        return new SshHost(ssh(), sshKey);
     }
 
     /**
@@ -340,7 +300,7 @@ public record ConnectForm(
 
     /** Returns the URLs, followed by the tunnel through which they are reached, if any. */
     String withTunnel(String urls) {
-        String tunnel = ssh.isEmpty() ? command : "ssh " + ssh;
+        String tunnel = ssh().isEmpty() ? command() : "ssh " + ssh();
         return tunnel.isEmpty() ? urls : urls + " (" + tunnel + ")";
     }
 
@@ -349,18 +309,18 @@ public record ConnectForm(
             TlsFiles tls = tlsFiles(source);
             List<Endpoint> endpoints = endpoints(tls);
             Optional<Credentials> credentials = credentials();
-            AddressMap map = parseMapping(mapping, tls);
+            AddressMap map = parseMapping(text(FormText.MAPPING), tls);
             boolean isPlain = !tls.isConfigured() && endpoints.stream().noneMatch(Endpoint::isSecure);
             ConnectionSettings access = new ConnectionSettings(
                     endpoints,
                     credentials,
-                    isPlain ? Optional.empty() : Optional.of(ConnectionSettings.Tls.read(tls, files.password())),
+                    isPlain ? Optional.empty() : Optional.of(ConnectionSettings.Tls.read(tls, passwords.key())),
                     map,
                     TreePath.ROOT,
                     ApiVersion.V2,
                     cautions,
                     separator);
-            return access.startingAt(TreePath.parse(start, separator)).withMetricsUrl(metricsUrl());
+            return access.startingAt(TreePath.parse(start(), separator)).withMetricsUrl(metricsUrl());
         } catch (IOException | InvalidPathException e) {
             ShownErrors.logCause(e);
             throw new InvalidFieldException(Field.TLS, String.valueOf(e.getMessage()));
@@ -377,31 +337,31 @@ public record ConnectForm(
 
     @Override
     public String toString() {
-        return "ConnectForm[" + addresses + "]";
+        return "ConnectForm[" + addresses() + "]";
     }
 
     private TlsFiles tlsFiles(TlsFiles.Source source) {
         return new TlsFiles(
-                path(files.ca()),
-                path(files.certificate()),
-                path(files.key()),
-                files.check(),
-                Optional.of(files.serverName()).filter(name -> !name.isEmpty()),
+                path(text(FormText.CA)),
+                path(text(FormText.CERTIFICATE)),
+                path(text(FormText.KEY)),
+                check,
+                Optional.of(text(FormText.SERVER_NAME)).filter(name -> !name.isEmpty()),
                 source);
     }
 
     private String tunnelSuffix() throws InvalidFieldException {
-        if (!command.isEmpty()) {
-            return TunnelCommand.parse(command, List.of()).suffix();
+        if (!command().isEmpty()) {
+            return TunnelCommand.parse(command(), List.of()).suffix();
         }
-        return ssh.isEmpty() ? "" : new Route.Ssh(new SshHost(ssh), RemoteFiles.NONE).suffix();
+        return ssh().isEmpty() ? "" : new Route.Ssh(new SshHost(ssh()), RemoteFiles.NONE).suffix();
     }
 
     private List<Endpoint> endpoints(TlsFiles tls) throws InvalidFieldException {
         try {
-            return Endpoint.parseList(addresses, tls.isConfigured());
+            return Endpoint.parseList(addresses(), tls.isConfigured());
         } catch (MissingBracketsException _) {
-            throw new InvalidFieldException(Field.BRACKETS, addresses);
+            throw new InvalidFieldException(Field.BRACKETS, addresses());
         } catch (IllegalArgumentException e) {
             throw new InvalidFieldException(Field.ADDRESS, String.valueOf(e.getMessage()));
         }
@@ -409,7 +369,7 @@ public record ConnectForm(
 
     private Optional<URI> metricsUrl() throws InvalidFieldException {
         try {
-            return Optional.of(metrics)
+            return Optional.of(text(FormText.METRICS))
                     .filter(url -> !url.isEmpty())
                     .map(url -> Endpoint.parse(url.replaceFirst("(?<!/)/metrics/?$", ""))
                             .uri());
@@ -419,11 +379,11 @@ public record ConnectForm(
     }
 
     private Optional<Credentials> credentials() throws InvalidFieldException {
-        if (user.isBlank()) {
+        if (user().isBlank()) {
             return Optional.empty();
         }
         try {
-            return Optional.of(new Credentials(user.strip(), password));
+            return Optional.of(new Credentials(user().strip(), password()));
         } catch (IllegalArgumentException e) {
             throw new InvalidFieldException(Field.USER, String.valueOf(e.getMessage()));
         }
@@ -449,7 +409,7 @@ public record ConnectForm(
     }
 
     private Optional<Path> path(String text) {
-        String path = files.location() == Location.LOCAL ? HomeDirectory.expand(text.strip()) : text.strip();
+        String path = location == Location.LOCAL ? HomeDirectory.expand(text.strip()) : text.strip();
         return path.isEmpty() ? Optional.empty() : Optional.of(Path.of(path));
     }
 }

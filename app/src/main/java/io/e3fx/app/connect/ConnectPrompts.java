@@ -69,7 +69,7 @@ public final class ConnectPrompts {
                 .ask(
                         () -> connection
                                 .with(form.withPasswords(
-                                        password.getText(), form.files().password()))
+                                        password.getText(), form.passwords().key()))
                                 .with(keychain.isSelected() ? Connection.Secrets.KEYCHAIN : Connection.Secrets.ASKED),
                         closed);
     }
@@ -85,10 +85,16 @@ public final class ConnectPrompts {
             if (!form.command().isEmpty()) {
                 commands.add(form.command());
             }
-            ConnectForm.Files files = form.files();
-            if (files.location() != ConnectForm.Location.LOCAL) {
-                String cat = files.location() == ConnectForm.Location.SUDO ? "sudo -n cat" : "cat";
-                commands.add(String.join(" ", "ssh", form.ssh(), cat, files.ca(), files.certificate(), files.key()));
+            if (form.location() != ConnectForm.Location.LOCAL) {
+                String cat = form.location() == ConnectForm.Location.SUDO ? "sudo -n cat" : "cat";
+                commands.add(String.join(
+                        " ",
+                        "ssh",
+                        form.ssh(),
+                        cat,
+                        form.text(FormText.CA),
+                        form.text(FormText.CERTIFICATE),
+                        form.text(FormText.KEY)));
             }
         }
         if (commands.isEmpty()) {

@@ -8,7 +8,9 @@ import io.e3fx.app.ssh.Route;
 import io.e3fx.app.ssh.SshHost;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.tls.TlsFiles;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -85,27 +87,43 @@ public record Connection(
         // Convert the settings to v3, because v2 settings always report a slash instead of the separator that the user
         // entered.
         ConnectionSettings typed = access.with(ApiVersion.V3);
-        Route route = access.route().orElse(null);
-        ConnectForm.Location location = route instanceof Route.Ssh(var _, RemoteFiles files)
-                        && !files.paths().isEmpty()
-                ? (files.usesSudo() ? ConnectForm.Location.SUDO : ConnectForm.Location.SSH)
-                : ConnectForm.Location.LOCAL;
         ConnectForm now = new ConnectForm(
-                String.join(",", access.addressTexts()),
-                access.credentials().map(Credentials::user).orElse(""),
-                "",
-                access.tls()
-                        .map(tls -> ConnectForm.Files.of(tls.files(), location))
-                        .orElseGet(ConnectForm.Files::none),
-                ConnectForm.formatMapping(access.addresses().reachable()),
-                typed.start().isRoot() ? "" : typed.start().toString(),
+                FormText.collect(field -> text(field, typed)),
+                ConnectForm.Passwords.NONE,
+                access.tls().map(tls -> tls.files().check()).orElse(TlsFiles.Check.ON),
+                location(access),
                 access.cautions(),
-                typed.separator(),
-                access.sshHost().map(SshHost::text).orElse(""),
-                route instanceof Route.Command command ? command.line() : "",
-                access.metricsUrl().map(URI::toString).orElse(""),
-                access.sshHost().map(SshHost::keyFile).orElse(""));
+                typed.separator());
         return new Connection(name, group, kind, colour, Optional.of(access.api()), secrets, now);
+    }
+
+    private static String text(FormText field, ConnectionSettings access) {
+        Optional<TlsFiles> files = access.tls().map(ConnectionSettings.Tls::files);
+        return switch (field) {
+            case ADDRESSES -> String.join(",", access.addressTexts());
+            case SSH -> access.sshHost().map(SshHost::text).orElse("");
+            case SSH_KEY -> access.sshHost().map(SshHost::keyFile).orElse("");
+            case COMMAND -> access.route().orElse(null) instanceof Route.Command command ? command.line() : "";
+            case METRICS -> access.metricsUrl().map(URI::toString).orElse("");
+            case USER -> access.credentials().map(Credentials::user).orElse("");
+            case CA -> files.flatMap(TlsFiles::trustedCa).map(Path::toString).orElse("");
+            case CERTIFICATE ->
+                files.flatMap(TlsFiles::certificate).map(Path::toString).orElse("");
+            case KEY -> files.flatMap(TlsFiles::key).map(Path::toString).orElse("");
+            case SERVER_NAME -> files.flatMap(TlsFiles::serverName).orElse("");
+            case MAPPING -> ConnectForm.formatMapping(access.addresses().reachable());
+            case START -> access.start().isRoot() ? "" : access.start().toString();
+        };
+    }
+
+    private static ConnectForm.Location location(ConnectionSettings access) {
+        if (!(access.route().orElse(null) instanceof Route.Ssh(var _, RemoteFiles files))) {
+            return ConnectForm.Location.LOCAL;
+        }
+        if (access.tls().isEmpty() || files.paths().isEmpty()) {
+            return ConnectForm.Location.LOCAL;
+        }
+        return files.usesSudo() ? ConnectForm.Location.SUDO : ConnectForm.Location.SSH;
     }
 
     public Origin origin() {

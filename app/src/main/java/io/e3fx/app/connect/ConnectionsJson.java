@@ -33,22 +33,10 @@ public final class ConnectionsJson {
     /** Replaces {@code start} for a directory that the {@linkplain #absolute rule of that field} would change. */
     private static final String EXACT_START = "exactStart";
 
-    private static final Set<String> TEXT_FIELDS = Set.of(
-            "name",
-            "group",
-            "addresses",
-            "user",
-            "ca",
-            "certificate",
-            "key",
-            "serverName",
-            "mapping",
-            "start",
-            EXACT_START,
-            "ssh",
-            "sshKey",
-            "command",
-            "metrics");
+    private static final Set<String> TEXT_FIELDS = Stream.concat(
+                    Stream.of("name", "group", EXACT_START),
+                    Stream.of(FormText.values()).map(field -> field.jsonName))
+            .collect(Collectors.toUnmodifiableSet());
 
     /**
      * The prefix of a saved connection's addresses if the connection has a tunnel command or remote TLS files. Earlier
@@ -144,7 +132,7 @@ public final class ConnectionsJson {
     /** Converts one connection, omitting empty fields. */
     public static JsonObject json(Connection connection) {
         ConnectForm form = connection.form();
-        boolean hasLocalFiles = form.files().location() == ConnectForm.Location.LOCAL;
+        boolean hasLocalFiles = form.location() == ConnectForm.Location.LOCAL;
         String guard = hasLocalFiles && form.command().isEmpty() ? "" : GUARD;
         return JsonObject.EMPTY
                 .with("name", nonEmpty(connection.name()))
@@ -153,28 +141,22 @@ public final class ConnectionsJson {
                 .with("colour", connection.colour())
                 .with("api", connection.api())
                 .with("passwords", connection.secrets())
-                .with("addresses", nonEmpty(guard + form.addresses()))
-                .with("ssh", nonEmpty(form.ssh()))
-                .with("sshKey", nonEmpty(form.sshKey()))
-                .with("command", nonEmpty(form.command()))
-                .with("metrics", nonEmpty(form.metrics()))
-                .with("tlsFiles", hasLocalFiles ? JsonObject.NULL : form.files().location())
-                .with("user", nonEmpty(form.user()))
-                .with("ca", nonEmpty(form.files().ca()))
-                .with("certificate", nonEmpty(form.files().certificate()))
-                .with("key", nonEmpty(form.files().key()))
-                .with("serverName", nonEmpty(form.files().serverName()))
-                .with("check", form.files().check())
-                .with("mapping", nonEmpty(form.mapping()))
-                .with(hasExactStart(form) ? EXACT_START : "start", nonEmpty(form.start()))
+                .withAll(texts(form.with(FormText.ADDRESSES, guard + form.addresses())))
+                .with("tlsFiles", hasLocalFiles ? JsonObject.NULL : form.location())
+                .with("check", form.check())
                 .with("separator", form.separator() == TreePath.SLASH ? JsonObject.NULL : "" + form.separator())
                 .with(READ_ONLY, form.cautions().contains(WriteCaution.READ_ONLY) ? true : JsonObject.NULL)
                 .withoutNulls();
     }
 
-    /** Whether the start directory is one that releases up to 1.7 cannot open. */
-    public static boolean hasExactStart(ConnectForm form) {
-        return !absolute(form.start(), form.separator()).equals(form.start());
+    private static JsonObject texts(ConnectForm form) {
+        boolean hasExactStart = !absolute(form.start(), form.separator()).equals(form.start());
+        JsonObject json = JsonObject.EMPTY;
+        for (FormText field : FormText.values()) {
+            String name = field == FormText.START && hasExactStart ? EXACT_START : field.jsonName;
+            json = json.with(name, nonEmpty(form.text(field)));
+        }
+        return json;
     }
 
     /** Returns the directory that the field {@code start} means. With slashes, it follows v2's rules also in v3. */
@@ -199,18 +181,12 @@ public final class ConnectionsJson {
         String stored = json.text("separator");
         char separator =
                 stored.length() == 1 && TreePath.SEPARATORS.contains(stored) ? stored.charAt(0) : TreePath.SLASH;
-        String start = json.fields().containsKey(EXACT_START)
-                ? json.text(EXACT_START)
-                : absolute(json.text("start"), separator);
         Kind kind = json.fields().containsKey("kind")
                 ? value(Kind.values(), json.text("kind")).orElse(Kind.PRODUCTION)
                 : Kind.OTHER;
         boolean isReadOnly = !json.fields().getOrDefault(READ_ONLY, false).equals(false);
         ConnectForm.Location location =
                 value(ConnectForm.Location.values(), json.text("tlsFiles")).orElse(ConnectForm.Location.LOCAL);
-        // An earlier e3fx release may have saved this connection without its tunnel settings. In that case, leave the
-        // GUARD prefix on the addresses, so that they cannot be used without the tunnel.
-        boolean hasTunnel = !json.text("command").isBlank() || !json.text("ssh").isBlank();
         return new Connection(
                 json.text("name"),
                 json.text("group"),
@@ -219,26 +195,25 @@ public final class ConnectionsJson {
                 value(ApiVersion.values(), json.text("api")),
                 value(Secrets.values(), json.text("passwords")).orElse(Secrets.ASKED),
                 new ConnectForm(
-                        hasTunnel ? json.text("addresses").replace(GUARD, "") : json.text("addresses"),
-                        json.text("user"),
-                        "",
-                        new ConnectForm.Files(
-                                json.text("ca"),
-                                json.text("certificate"),
-                                json.text("key"),
-                                "",
-                                value(TlsFiles.Check.values(), json.text("check"))
-                                        .orElse(TlsFiles.Check.ON),
-                                location,
-                                json.text("serverName")),
-                        json.text("mapping"),
-                        start,
+                        texts(json, separator),
+                        ConnectForm.Passwords.NONE,
+                        value(TlsFiles.Check.values(), json.text("check")).orElse(TlsFiles.Check.ON),
+                        location,
                         Connection.cautions(kind, isReadOnly),
-                        separator,
-                        json.text("ssh"),
-                        json.text("command"),
-                        json.text("metrics"),
-                        json.text("sshKey")));
+                        separator));
+    }
+
+    private static Map<FormText, String> texts(JsonObject json, char separator) {
+        Map<FormText, String> texts = FormText.collect(field -> json.text(field.jsonName));
+        boolean hasExactStart = json.fields().containsKey(EXACT_START);
+        texts.put(FormText.START, hasExactStart ? json.text(EXACT_START) : absolute(json.text("start"), separator));
+        // An earlier e3fx release may have saved this connection without its tunnel settings. In that case, leave the
+        // GUARD prefix on the addresses, so that they cannot be used without the tunnel.
+        boolean hasTunnel = !json.text("command").isBlank() || !json.text("ssh").isBlank();
+        if (hasTunnel) {
+            texts.put(FormText.ADDRESSES, json.text("addresses").replace(GUARD, ""));
+        }
+        return texts;
     }
 
     private static List<String> words(Enum<?>[] values) {

@@ -72,7 +72,7 @@ public record KeychainEdit(Map<String, String> stored, Set<String> deleted, Map<
                 }
             });
             keyEntry(form).ifPresent(entry -> {
-                typed.put(entry, form.files().password());
+                typed.put(entry, form.passwords().key());
                 oldForm.flatMap(KeychainEdit::keyEntry).ifPresent(from -> renamed.put(from, entry));
             });
         }
@@ -113,10 +113,12 @@ public record KeychainEdit(Map<String, String> stored, Set<String> deleted, Map<
     }
 
     static Optional<String> keyEntry(ConnectForm form) {
-        ConnectForm.Files files = form.files();
-        return files.certificate().isBlank()
-                ? Optional.empty()
-                : Optional.of("key " + (files.key().isBlank() ? files.certificate() : files.key()));
+        String certificate = form.text(FormText.CERTIFICATE);
+        if (certificate.isBlank()) {
+            return Optional.empty();
+        }
+        String key = form.text(FormText.KEY);
+        return Optional.of("key " + (key.isBlank() ? certificate : key));
     }
 
     /** Omits the passwords. */

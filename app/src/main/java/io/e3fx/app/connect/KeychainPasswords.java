@@ -31,9 +31,9 @@ public final class KeychainPasswords {
                             .flatMap(entry -> findIfReadable(keychain, entry))
                             .orElse(form.password()),
                     KeychainEdit.keyEntry(form)
-                            .filter(_ -> form.files().password().isEmpty())
+                            .filter(_ -> form.passwords().key().isEmpty())
                             .flatMap(entry -> findIfReadable(keychain, entry))
-                            .orElse(form.files().password()));
+                            .orElse(form.passwords().key()));
             // Some keychains report an unreadable entry as missing.
             if (filled.lacksPassword()) {
                 ConnectionEvent.KEYCHAIN_READ_FAILED.log();

@@ -205,7 +205,7 @@ final class ConnectionCommands implements ConnectionsView.Actions {
         ConnectForm form = edited.form()
                 .withPasswords(
                         edited.form().mayReusePasswordOf(known) ? known.password() : "",
-                        known.files().password());
+                        known.passwords().key());
         context.background()
                 .run(
                         () -> opener.withKeychain(edited.with(form)),

@@ -209,7 +209,8 @@ final class ConnectionOpener {
     private void rememberPassword(Connection typed, boolean isAccepted) {
         ConnectForm form = typed.form();
         Consumer<Connection> remember = owner -> store.accept(owner.with(Connection.Secrets.KEYCHAIN)
-                .with(owner.form().withPasswords(form.password(), form.files().password())));
+                .with(owner.form()
+                        .withPasswords(form.password(), form.passwords().key())));
         ownerOfPassword(typed)
                 .filter(_ -> isAccepted)
                 .ifPresentOrElse(remember, () -> host.warn(text("connection.ask.notSaved", typed.name())));

@@ -75,8 +75,8 @@ record RemoteTab(
     Connection asConnection() {
         Connection shown = connection.with(access);
         String password = access.credentials().map(Credentials::password).orElse("");
-        return shown.with(
-                shown.form().withPasswords(password, connection.form().files().password()));
+        return shown.with(shown.form()
+                .withPasswords(password, connection.form().passwords().key()));
     }
 
     /** Whether the addresses are all that it takes to open the tab again. The production mark is stored by address. */
@@ -177,8 +177,10 @@ record RemoteTab(
         String shownPassword = wanted.hasUserOf(shown) ? shown.password() : "";
         boolean reusesPassword = wanted.password().equals(shownPassword) && wanted.mayReusePasswordOf(known);
         String password = reusesPassword ? known.password() : wanted.password();
-        ConnectForm.Files files = wanted.files().password().isEmpty() ? known.files() : wanted.files();
-        return wanted.withPasswords(wanted.user().isBlank() ? "" : password, files.password());
+        String keyPassword = wanted.passwords().key().isEmpty()
+                ? known.passwords().key()
+                : wanted.passwords().key();
+        return wanted.withPasswords(wanted.user().isBlank() ? "" : password, keyPassword);
     }
 
     private OpenCluster.Saved choices(Connection saved) {

@@ -22,6 +22,7 @@ import io.e3fx.testkit.TestKit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -120,8 +121,8 @@ class ConnectDialogTest {
         });
 
         assertThat(saved.getFirst().form().ssh()).isEqualTo("node");
-        assertThat(saved.getFirst().form().sshKey()).isEqualTo("/my key");
-        assertThat(saved.getFirst().form().files().location()).isEqualTo(ConnectForm.Location.SSH);
+        assertThat(saved.getFirst().form().text(FormText.SSH_KEY)).isEqualTo("/my key");
+        assertThat(saved.getFirst().form().location()).isEqualTo(ConnectForm.Location.SSH);
     }
 
     @Test
@@ -134,7 +135,7 @@ class ConnectDialogTest {
         });
 
         assertThat(saved.getFirst().form())
-                .extracting(ConnectForm::addresses, ConnectForm::ssh, ConnectForm::sshKey)
+                .extracting(ConnectForm::addresses, ConnectForm::ssh, each -> each.text(FormText.SSH_KEY))
                 .containsExactly("a:1", "me@node:2222", "~/.ssh/ops.pem");
     }
 
@@ -378,20 +379,10 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
                         Connection.Colour.NONE,
                         Optional.empty(),
                         Connection.Secrets.ASKED,
-                        new ConnectForm(
-                                "https://a:2379",
-                                "root",
-                                "",
-                                new ConnectForm.Files(
-                                        "/pki/ca.crt", "", "", "", TlsFiles.Check.ON, ConnectForm.Location.LOCAL, ""),
-                                "",
-                                "",
-                                Set.of(WriteCaution.PRODUCTION),
-                                '/',
-                                "",
-                                "",
-                                "",
-                                "")));
+                        ConnectForm.of("https://a:2379", '/')
+                                .with(FormText.USER, "root")
+                                .with(FormText.CA, "/pki/ca.crt")
+                                .withCautions(Set.of(WriteCaution.PRODUCTION))));
     }
 
     @Test
@@ -442,10 +433,22 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
             robot.lookup("#connection-save").queryButton().fire();
         });
 
-        var files = new ConnectForm.Files("/ca", "", "", "", TlsFiles.Check.ON, ConnectForm.Location.SSH, "");
         assertThat(saved.getFirst().form())
                 .isEqualTo(new ConnectForm(
-                        "https://127.0.0.1:1", "me", "pw", files, "", "", Set.of(), '/', "node", "", "", ""));
+                        Map.of(
+                                FormText.ADDRESSES,
+                                "https://127.0.0.1:1",
+                                FormText.SSH,
+                                "node",
+                                FormText.USER,
+                                "me",
+                                FormText.CA,
+                                "/ca"),
+                        new ConnectForm.Passwords("pw", ""),
+                        TlsFiles.Check.ON,
+                        ConnectForm.Location.SSH,
+                        Set.of(),
+                        '/'));
     }
 
     @ParameterizedTest

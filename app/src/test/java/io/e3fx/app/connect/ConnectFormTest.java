@@ -10,6 +10,7 @@ import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.TreePath;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,30 +27,27 @@ class ConnectFormTest {
 
     @Test
     void addressWithoutSchemeUsesTlsIfTlsIsConfigured() throws Exception {
-        ConnectForm.Files tls =
-                new ConnectForm.Files("", "", "", "", TlsFiles.Check.OFF, ConnectForm.Location.LOCAL, "");
 
-        ConnectionSettings access =
-                new ConnectForm("a:1,http://b:2", "", "", tls, "", "", Set.of(), '/', "", "", "", "").access();
+        ConnectionSettings access = new ConnectForm(
+                        Map.of(FormText.ADDRESSES, "a:1,http://b:2"),
+                        ConnectForm.Passwords.NONE,
+                        TlsFiles.Check.OFF,
+                        ConnectForm.Location.LOCAL,
+                        Set.of(),
+                        '/')
+                .access();
 
         assertThat(access.addressTexts()).containsExactly("https://a:1", "http://b:2");
     }
 
     @Test
     void parsesUserAndAddressMappingAndStartDirectory() throws Exception {
-        ConnectionSettings access = new ConnectForm(
-                        "h:1",
-                        " ada ",
-                        "s3cret",
-                        ConnectForm.Files.none(),
-                        "http://10.0.0.1:2379 = http://127.0.0.1:12379\n\n http://b:1=http://c:2",
-                        " app//team/ ",
-                        Set.of(WriteCaution.READ_ONLY),
-                        '/',
-                        "",
-                        "",
-                        "",
-                        "")
+        ConnectionSettings access = ConnectForm.of("h:1", '/')
+                .with(FormText.USER, " ada ")
+                .with(FormText.MAPPING, "http://10.0.0.1:2379 = http://127.0.0.1:12379\n\n http://b:1=http://c:2")
+                .with(FormText.START, " app//team/ ")
+                .withPasswords("s3cret", "")
+                .withCautions(Set.of(WriteCaution.READ_ONLY))
                 .access();
         assertThat(access.credentials())
                 .hasValueSatisfying(u -> assertThat(u.user()).isEqualTo("ada"));
@@ -67,8 +65,8 @@ class ConnectFormTest {
 
     @Test
     void separatorAppliesToStartDirectoryAndPathParsing() throws Exception {
-        ConnectionSettings access = new ConnectForm(
-                        "h:1", "", "", ConnectForm.Files.none(), "", " app:team: ", Set.of(), ':', "", "", "", "")
+        ConnectionSettings access = ConnectForm.of("h:1", ':')
+                .with(FormText.START, " app:team: ")
                 .access()
                 .with(ApiVersion.V3);
         assertThat(access.start()).isEqualTo(TreePath.parse("app:team", ':'));
@@ -82,8 +80,9 @@ class ConnectFormTest {
 
     @Test
     void toStringOmitsPassword() {
-        assertThat(new ConnectForm(
-                                "h:1", "ada", "s3cret", ConnectForm.Files.none(), "", "", Set.of(), '/', "", "", "", "")
+        assertThat(ConnectForm.of("h:1", '/')
+                        .with(FormText.USER, "ada")
+                        .withPasswords("s3cret", "")
                         .toString())
                 .doesNotContain("s3cret");
     }
@@ -92,47 +91,11 @@ class ConnectFormTest {
     void identifiesInvalidField() {
         assertInvalid(ConnectForm.of(" ", '/'), ConnectForm.Field.ADDRESS);
         assertInvalid(ConnectForm.of("ftp://h", '/'), ConnectForm.Field.ADDRESS);
-        assertInvalid(
-                new ConnectForm("h:1", "a:b", "", ConnectForm.Files.none(), "", "", Set.of(), '/', "", "", "", ""),
-                ConnectForm.Field.USER);
-        assertInvalid(
-                new ConnectForm(
-                        "h:1",
-                        "",
-                        "",
-                        new ConnectForm.Files(
-                                "/no/such.pem", "", "", "", TlsFiles.Check.ON, ConnectForm.Location.LOCAL, ""),
-                        "",
-                        "",
-                        Set.of(),
-                        '/',
-                        "",
-                        "",
-                        "",
-                        ""),
-                ConnectForm.Field.TLS);
-        assertInvalid(
-                new ConnectForm(
-                        "h:1",
-                        "",
-                        "",
-                        new ConnectForm.Files("", "", "/k.pem", "", TlsFiles.Check.ON, ConnectForm.Location.LOCAL, ""),
-                        "",
-                        "",
-                        Set.of(),
-                        '/',
-                        "",
-                        "",
-                        "",
-                        ""),
-                ConnectForm.Field.TLS);
-        assertInvalid(
-                new ConnectForm("h:1", "", "", ConnectForm.Files.none(), "a b", "", Set.of(), '/', "", "", "", ""),
-                ConnectForm.Field.MAPPING);
-        assertInvalid(
-                new ConnectForm(
-                        "h:1", "", "", ConnectForm.Files.none(), "ftp://a=b", "", Set.of(), '/', "", "", "", ""),
-                ConnectForm.Field.MAPPING);
+        assertInvalid(ConnectForm.of("h:1", '/').with(FormText.USER, "a:b"), ConnectForm.Field.USER);
+        assertInvalid(ConnectForm.of("h:1", '/').with(FormText.CA, "/no/such.pem"), ConnectForm.Field.TLS);
+        assertInvalid(ConnectForm.of("h:1", '/').with(FormText.KEY, "/k.pem"), ConnectForm.Field.TLS);
+        assertInvalid(ConnectForm.of("h:1", '/').with(FormText.MAPPING, "a b"), ConnectForm.Field.MAPPING);
+        assertInvalid(ConnectForm.of("h:1", '/').with(FormText.MAPPING, "ftp://a=b"), ConnectForm.Field.MAPPING);
     }
 
     private static void assertInvalid(ConnectForm form, ConnectForm.Field field) {

@@ -102,7 +102,7 @@ class ConnectionsTest {
                         JsonObject.parse("{\"kind\":\"prod\",\"readOnly\":\"true\",\"check\":\"no\"}"))
                 .form();
         assertThat(form.cautions()).containsOnly(WriteCaution.PRODUCTION, WriteCaution.READ_ONLY);
-        assertThat(form.files().check()).isEqualTo(TlsFiles.Check.ON);
+        assertThat(form.check()).isEqualTo(TlsFiles.Check.ON);
         assertThat(ConnectionsJson.connection(JsonObject.EMPTY).form().cautions())
                 .isEmpty();
     }

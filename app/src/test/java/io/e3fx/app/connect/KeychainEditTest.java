@@ -3,7 +3,6 @@ package io.e3fx.app.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.connect.Connection.Secrets;
-import io.e3fx.client.tls.TlsFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +14,10 @@ class KeychainEditTest {
     private static final Connection ANN = connection("ann", "a:2379", Secrets.KEYCHAIN);
 
     private static Connection connection(String user, String address, Secrets secrets) {
-        var files = new ConnectForm.Files(
-                "", "client.pem", "client.key", "", TlsFiles.Check.ON, ConnectForm.Location.LOCAL, "");
-        var form = new ConnectForm(address, user, "", files, "", "", Set.of(), '/', "", "", "", "");
+        var form = ConnectForm.of(address, '/')
+                .with(FormText.USER, user)
+                .with(FormText.CERTIFICATE, "client.pem")
+                .with(FormText.KEY, "client.key");
         return new Connection(
                 "prod", "", Connection.Kind.OTHER, Connection.Colour.NONE, Optional.empty(), secrets, form);
     }
@@ -33,8 +33,7 @@ class KeychainEditTest {
     }
 
     private static ConnectForm throughSsh(String host) {
-        return new ConnectForm(
-                "localhost:2379", "ann", "", ANN.form().files(), "", "", Set.of(), '/', host, "", "", "");
+        return ANN.form().with(FormText.ADDRESSES, "localhost:2379").with(FormText.SSH, host);
     }
 
     @Test

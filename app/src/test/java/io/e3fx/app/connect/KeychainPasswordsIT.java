@@ -97,7 +97,6 @@ class KeychainPasswordsIT {
     }
 
     private static ConnectForm form(String user) {
-        return new ConnectForm(
-                "https://10.0.0.1:2379", user, "", ConnectForm.Files.none(), "", "", Set.of(), '/', "", "", "", "");
+        return ConnectForm.of("https://10.0.0.1:2379", '/').with(FormText.USER, user);
     }
 }

@@ -3,12 +3,10 @@ package io.e3fx.app.connect;
 import static com.github.javakeyring.KeyringStorageType.OSX_KEYCHAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.os.OperatingSystem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -94,8 +92,10 @@ class KeychainPasswordsTest {
     }
 
     private static Connection connection(String address, String key) {
-        var files = new ConnectForm.Files("", "client.pem", key, "", TlsFiles.Check.ON, ConnectForm.Location.LOCAL, "");
-        var form = new ConnectForm(address, "ann", "", files, "", "", Set.of(), '/', "", "", "", "");
+        var form = ConnectForm.of(address, '/')
+                .with(FormText.USER, "ann")
+                .with(FormText.CERTIFICATE, "client.pem")
+                .with(FormText.KEY, key);
         return new Connection(
                 address,
                 "",

@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,7 +68,8 @@ class SshConnectionTest {
         ConnectionSettings access = form.access(tunnels);
         String exported = ConnectionsJson.render(
                 List.of(Connection.of(form("")).with(access).withoutPasswords()));
-        assertThat(ConnectionsJson.parse(exported).getFirst().form().sshKey()).isEqualTo(key.toString());
+        assertThat(ConnectionsJson.parse(exported).getFirst().form().text(FormText.SSH_KEY))
+                .isEqualTo(key.toString());
         assertThat(access.storageKeys()).isEqualTo(form("a").storageKeys());
     }
 
@@ -129,7 +129,7 @@ class SshConnectionTest {
         ConnectForm reopened = Connection.of(form("")).with(access).form();
 
         assertThat(reopened.command()).isEqualTo("A=b kubectl a");
-        assertThat(reopened.metrics()).isEqualTo("http://h:2381");
+        assertThat(reopened.text(FormText.METRICS)).isEqualTo("http://h:2381");
         assertThat(access.title()).contains("(kubectl ");
         assertThat(access.identity())
                 .isNotEqualTo(stored("'command':'A=b kubectl b'")
@@ -156,7 +156,6 @@ class SshConnectionTest {
     }
 
     static ConnectForm form(String ssh) {
-        return new ConnectForm(
-                "127.0.0.1:2379", "", "", ConnectForm.Files.none(), "", "", Set.of(), '/', ssh, "", "", "");
+        return ConnectForm.of("127.0.0.1:2379", '/').with(FormText.SSH, ssh);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
+import io.e3fx.app.connect.FormText;
 import io.e3fx.app.connect.MemoryKeychain;
 import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.page.PageContext;
@@ -24,7 +25,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -117,19 +117,9 @@ class ConnectionOpenerTest {
 
     @Test
     void signInWaitsForSshAndPassesItsFailureToTheTab(FxRobot robot) throws Exception {
-        Connection connection = Connection.of(new ConnectForm(
-                kit.cluster().url(),
-                "ann",
-                "",
-                ConnectForm.Files.none(),
-                "",
-                "",
-                Set.of(),
-                '/',
-                "bastion",
-                "",
-                "",
-                ""));
+        Connection connection = Connection.of(ConnectForm.of(kit.cluster().url(), '/')
+                .with(FormText.SSH, "bastion")
+                .with(FormText.USER, "ann"));
         robot.interact(() -> opener.reopen(List.of(new ConnectionOpener.Request(
                 connection, () -> true, access -> access, (found, _, _) -> openTab(found)))));
         WaitForAsyncUtils.waitFor(

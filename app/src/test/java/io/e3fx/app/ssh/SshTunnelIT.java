@@ -12,6 +12,7 @@ import io.e3fx.app.Certificates;
 import io.e3fx.app.OneMember;
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
+import io.e3fx.app.connect.FormText;
 import io.e3fx.app.session.Session;
 import io.e3fx.app.session.check.CheckResult;
 import io.e3fx.app.session.check.CheckStep;
@@ -47,6 +48,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -124,19 +126,8 @@ class SshTunnelIT {
     @Test
     void logsInWithKeyFile() throws Exception {
         Path key = Files.copy(sshd.privateKey("plain"), home.resolve("my key"));
-        var form = new ConnectForm(
-                plain.url(),
-                "",
-                "",
-                ConnectForm.Files.none(),
-                "",
-                "",
-                Set.of(),
-                '/',
-                "stranger",
-                "",
-                "",
-                key.toString());
+        var form =
+                ConnectForm.of(plain.url(), '/').with(FormText.SSH, "stranger").with(FormText.SSH_KEY, key.toString());
 
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(tunnelFailure(form.access(tunnels)).details()).contains("bad permissions");
@@ -433,31 +424,28 @@ class SshTunnelIT {
     }
 
     private static ConnectForm remote(Path key, ConnectForm.Location location) {
-        var files = new ConnectForm.Files(
-                tls.files().trustedCa().orElseThrow().toString(),
-                tls.files().certificate().orElseThrow().toString(),
-                key.toString(),
-                "",
+        return new ConnectForm(
+                Map.of(
+                        FormText.ADDRESSES,
+                        secure.url(),
+                        FormText.SSH,
+                        "locked",
+                        FormText.CA,
+                        tls.files().trustedCa().orElseThrow().toString(),
+                        FormText.CERTIFICATE,
+                        tls.files().certificate().orElseThrow().toString(),
+                        FormText.KEY,
+                        key.toString()),
+                ConnectForm.Passwords.NONE,
                 TlsFiles.Check.ON,
                 location,
-                "");
-        return new ConnectForm(secure.url(), "", "", files, "", "", Set.of(), '/', "locked", "", "", "");
+                Set.of(),
+                '/');
     }
 
     private ConnectionSettings forwarded(int port, String command) throws Exception {
-        return new ConnectForm(
-                        "127.0.0.1:" + port,
-                        "",
-                        "",
-                        ConnectForm.Files.none(),
-                        "",
-                        "",
-                        Set.of(),
-                        '/',
-                        "",
-                        command,
-                        "",
-                        "")
+        return ConnectForm.of("127.0.0.1:" + port, '/')
+                .with(FormText.COMMAND, command)
                 .access(tunnels);
     }
 

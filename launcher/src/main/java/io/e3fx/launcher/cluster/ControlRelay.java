@@ -53,8 +53,7 @@ public final class ControlRelay {
      */
     public static OwnerLink findOrStart(KnownCluster cluster) throws ClusterException, InterruptedException {
         ClusterFiles files = new ClusterFiles(cluster.folder());
-        Optional<OwnerLink> owner =
-                files.isDetached() ? Optional.empty() : OwnerLink.find(files);
+        Optional<OwnerLink> owner = files.isDetached() ? Optional.empty() : OwnerLink.find(files);
         if (owner.isPresent()) {
             return owner.get();
         }

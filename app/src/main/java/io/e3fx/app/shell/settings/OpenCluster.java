@@ -63,8 +63,7 @@ public sealed interface OpenCluster {
     }
 
     private static boolean liftsProtection(ConnectForm tab, ConnectForm saved) {
-        boolean stopsVerifying =
-                tab.files().check() == TlsFiles.Check.ON && saved.files().check() == TlsFiles.Check.OFF;
+        boolean stopsVerifying = tab.check() == TlsFiles.Check.ON && saved.check() == TlsFiles.Check.OFF;
         return stopsVerifying || !saved.cautions().containsAll(tab.cautions());
     }
 

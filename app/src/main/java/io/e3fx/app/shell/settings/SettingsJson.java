@@ -1,6 +1,5 @@
 package io.e3fx.app.shell.settings;
 
-import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.Connections;
 import io.e3fx.app.connect.ConnectionsJson;
@@ -27,7 +26,7 @@ import java.util.stream.Stream;
 /** Converts settings to and from JSON. Missing fields get their defaults, and unknown fields are ignored. Pure. */
 final class SettingsJson {
 
-    private static final int VERSION = 6;
+    private static final int VERSION = 7;
 
     private SettingsJson() {}
 
@@ -53,7 +52,7 @@ final class SettingsJson {
                         .with("keys", keys(marked.bookmarks()))
                         .with("watchedKeys", keys(marked.watched()))));
         JsonObject json = JsonObject.EMPTY
-                .with("version", version(clusters))
+                .with("version", VERSION)
                 .with("appearance", settings.preferences().appearance().name())
                 .with("zoomPercent", settings.preferences().zoomPercent())
                 .with("language", settings.preferences().language().name())
@@ -68,8 +67,6 @@ final class SettingsJson {
                 .with("columns", columns)
                 .with("recent", clusters.recent())
                 .with("production", Address.texts(clusters.production().addresses()))
-                // These two fields need no new format. If an older release drops them, the marks remain, the members
-                // are recorded again, and the user is asked again.
                 .with("productionClusters", seenJson(clusters.production().seen()))
                 .with("notProduction", seenJson(clusters.production().declined()))
                 .with("leftOnV2", clusters.lastUsedWith(ApiVersion.V2))
@@ -81,7 +78,6 @@ final class SettingsJson {
                                 .map(each -> JsonObject.EMPTY
                                         .with("file", each.file())
                                         .with("prefix", each.prefix())
-                                        // Needs no new format: if an older release drops it, the user selects it.
                                         .with("directory", each.directory()))
                                 .toList())
                 .with("bookmarks", marks)
@@ -92,7 +88,6 @@ final class SettingsJson {
                                 .toList())
                 .with("connections", json(clusters.connections()))
                 .with("clusterIds", PinsJson.ids(pins))
-                // Needs no new format: if an older release drops it, the members are recorded again.
                 .with("memberAddresses", PinsJson.members(pins))
                 .with("selectedTab", settings.selectedTab())
                 .with("open", clusters.open().stream().map(SettingsJson::json).toList());
@@ -106,36 +101,6 @@ final class SettingsJson {
                         .with("maximized", at.isMaximized()))
                 .orElse(json)
                 .toString();
-    }
-
-    /**
-     * Returns the oldest format that has all the fields in use. That protects those fields, because older releases
-     * never overwrite a file in a newer format.
-     */
-    private static int version(KnownClusters clusters) {
-        if (!clusters.pinsInUse().all().isEmpty()) {
-            return 6;
-        }
-        int ofTabs = clusters.open().stream().anyMatch(OpenCluster.Saved.class::isInstance) ? 5 : 2;
-        return Stream.concat(clusters.connections().stream(), clusters.openConnections().stream())
-                .mapToInt(connection -> version(connection.form()))
-                .reduce(ofTabs, Math::max);
-    }
-
-    private static int version(ConnectForm form) {
-        if (ConnectionsJson.hasExactStart(form)) {
-            return 6;
-        }
-        if (!form.sshKey().isEmpty()) {
-            return 5;
-        }
-        if (!form.files().serverName().isEmpty()) {
-            return 4;
-        }
-        boolean needsFormat3 = !form.command().isEmpty()
-                || !form.metrics().isEmpty()
-                || form.files().location() != ConnectForm.Location.LOCAL;
-        return needsFormat3 ? 3 : 2;
     }
 
     private static List<JsonObject> json(List<Connection> connections) {
@@ -207,7 +172,6 @@ final class SettingsJson {
                 .with("cluster", clusterId)
                 .with("expanded", keys(browsing.expanded()))
                 .with("columns", columns)
-                // Needs no new format: if an older release drops it, the tree shows everything.
                 .with("only", browsing.only().map(SettingsJson::json))
                 .withoutNulls();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.Connection.Kind;
+import io.e3fx.app.connect.FormText;
 import io.e3fx.app.session.connection.Address;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.shell.settings.ProductionMarks.Standing;
@@ -178,8 +179,8 @@ class ProductionMarksTest {
 
     private static Connection saved(String addresses, String ssh) {
         Set<WriteCaution> cautions = Set.of(WriteCaution.PRODUCTION);
-        return Connection.of(new ConnectForm(
-                        addresses, "", "", ConnectForm.Files.none(), "", "", cautions, '/', ssh, "", "", ""))
+        return Connection.of(
+                        ConnectForm.of(addresses, '/').with(FormText.SSH, ssh).withCautions(cautions))
                 .named("orders");
     }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsJson;
+import io.e3fx.app.connect.FormText;
 import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.keys.tree.Browsing;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SettingsFileTest {
@@ -49,19 +51,24 @@ class SettingsFileTest {
             Optional.of(ApiVersion.V3),
             Connection.Secrets.KEYCHAIN,
             new ConnectForm(
-                    "https://a:2379,https://b:2379",
-                    "root",
-                    "",
-                    new ConnectForm.Files(
-                            "C:\\ca.crt", "c.p12", "", "", TlsFiles.Check.OFF, ConnectForm.Location.LOCAL, ""),
-                    "http://x:1 = http://y:1",
-                    "app",
+                    Map.of(
+                            FormText.ADDRESSES,
+                            "https://a:2379,https://b:2379",
+                            FormText.USER,
+                            "root",
+                            FormText.CA,
+                            "C:\\ca.crt",
+                            FormText.CERTIFICATE,
+                            "c.p12",
+                            FormText.MAPPING,
+                            "http://x:1 = http://y:1",
+                            FormText.START,
+                            "app"),
+                    ConnectForm.Passwords.NONE,
+                    TlsFiles.Check.OFF,
+                    ConnectForm.Location.LOCAL,
                     Set.of(WriteCaution.READ_ONLY),
-                    ':',
-                    "",
-                    "",
-                    "",
-                    ""));
+                    ':'));
 
     @TempDir
     Path folder;
@@ -122,19 +129,19 @@ class SettingsFileTest {
     }
 
     @Test
-    void serverNameMigratesRecordedSettingsToFormat4(@TempDir Path recorded) throws Exception {
+    void serverNameSurvivesASaveAndAnExport(@TempDir Path recorded) throws Exception {
         RecordedFiles.copy("release-1.2.0", recorded);
         Path json = recorded.resolve("settings.json");
         String named = Files.readString(json)
                 .replace("\"check\":", "\"serverName\":\"etcd.svc\",\"check\":")
-                // A tab of a saved connection would need format 5.
+                // Format 5 has changed how tabs are stored.
                 .replaceFirst("\"open\":\\[.*]", "\"open\":[]");
         Settings settings = SettingsJson.parse(named);
 
         new SettingsFile(recorded).save(settings);
 
         assertThat(JsonObject.parse(Files.readString(json)).fields())
-                .containsAllEntriesOf(JsonObject.parse(named.replace("\"version\":3", "\"version\":4"))
+                .containsAllEntriesOf(JsonObject.parse(named.replace("\"version\":3", "\"version\":7"))
                         .fields());
         List<Connection> connections = settings.clusters().connections();
         assertThat(ConnectionsJson.parse(ConnectionsJson.render(connections))).isEqualTo(connections);
@@ -159,13 +166,13 @@ class SettingsFileTest {
                         tuple("", "http://127.0.0.1:22379", Set.of(WriteCaution.PRODUCTION)));
         assertThat(folder.resolve("settings.json"))
                 .content()
-                .contains("\"version\":5", "\"open\":[{\"connection\":\"orders\",\"api\":\"v3\"},");
+                .contains("\"open\":[{\"connection\":\"orders\",\"api\":\"v3\"},");
         assertThat(file.load().settings()).isEqualTo(settings);
     }
 
     @ParameterizedTest
-    @CsvSource({"release-1.6.0/format-4, 4", "release-1.6.0, 5"})
-    void loadsRecordedFormats4And5WithoutLosingFields(String recording, int version) throws Exception {
+    @CsvSource({"release-1.6.0/format-4, 4", "release-1.6.0, 5", "release-1.10.0, 6"})
+    void loadsRecordedFormats4To6WithoutLosingFields(String recording, int version) throws Exception {
         RecordedFiles.copy(recording, folder);
         Path json = folder.resolve("settings.json");
         JsonObject recorded = JsonObject.parse(Files.readString(json));
@@ -174,7 +181,8 @@ class SettingsFileTest {
         file.save(file.load().settings());
 
         assertThat(recorded.number("version")).isEqualTo(version);
-        assertThat(JsonObject.parse(Files.readString(json)).fields()).containsAllEntriesOf(recorded.fields());
+        assertThat(JsonObject.parse(Files.readString(json)).fields())
+                .containsAllEntriesOf(recorded.with("version", 7).fields());
     }
 
     @ParameterizedTest
@@ -188,7 +196,7 @@ class SettingsFileTest {
                 "release-1.6.0/format-4",
                 "release-1.6.0"
             })
-    void clusterIdMigratesRecordedSettingsToFormat6(String recording) throws Exception {
+    void clusterIdIsAddedToRecordedSettings(String recording) throws Exception {
         RecordedFiles.copy(recording, folder);
         SettingsFile file = new SettingsFile(folder);
         Settings old = file.load().settings();
@@ -199,7 +207,7 @@ class SettingsFileTest {
 
         file.save(learned);
 
-        assertThat(folder.resolve("settings.json")).content().contains("\"version\":6");
+        assertThat(folder.resolve("settings.json")).content().contains("\"version\":7");
         assertThat(file.load().settings()).isEqualTo(learned);
     }
 
@@ -296,7 +304,7 @@ class SettingsFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"version\":7}", "{\"version\":7,\"appearance\":\"SEPIA\"}"})
+    @ValueSource(strings = {"{\"version\":8}", "{\"version\":8,\"appearance\":\"SEPIA\"}"})
     void settingsOfANewerFormatAreNeverOverwrittenOrRenamed(String text) throws IOException {
         SettingsFile file = new SettingsFile(folder);
         file.save(Settings.defaults());
@@ -311,7 +319,7 @@ class SettingsFileTest {
 
     @Test
     void readsProductionAddressesEvenIfFileFormatIsNewer() throws IOException {
-        Files.writeString(folder.resolve("settings.json"), "{\"version\":7,\"production\":[\"a\"]}");
+        Files.writeString(folder.resolve("settings.json"), "{\"version\":8,\"production\":[\"a\"]}");
         assertThat(new SettingsFile(folder)
                         .load()
                         .settings()
@@ -323,29 +331,17 @@ class SettingsFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "connections,user,2",
-        "connections,command,3",
-        "connections,tlsFiles,3",
-        "open,metrics,3",
-        "connections,serverName,4",
-        "open,serverName,4",
-        "connections,sshKey,5",
-        "open,sshKey,5",
-        "connections,start,2",
-        "connections,exactStart,6",
-        "open,exactStart,6"
-    })
-    void writesOldestFormatThatLosesNoField(String list, String field, int version) throws IOException {
-        Settings settings = SettingsJson.parse("{'version':2,'%s':[{'addresses':'a:1','ssh':'h','%s':'sudo'}]}"
-                .formatted(list, field)
-                .replace('\'', '"'));
+    @EnumSource(FormText.class)
+    void storesAndExportsEachTextOfAConnection(FormText field) throws Exception {
+        ConnectForm form = ConnectForm.of("a:1", ':').with(FormText.SSH, "h").with(field, "text");
+        List<Connection> connections = List.of(Connection.of(form).named("orders"));
+        String exported = ConnectionsJson.render(connections);
+        Settings settings = SettingsJson.parse(exported);
         SettingsFile file = new SettingsFile(folder);
         file.save(settings);
 
-        assertThat(folder.resolve("settings.json")).content().contains("\"version\":" + version);
-        assertThat(file.newerFile()).isEmpty();
-        assertThat(file.load().settings()).isEqualTo(settings);
+        assertThat(file.load().settings().clusters().connections()).isEqualTo(connections);
+        assertThat(ConnectionsJson.parse(exported)).isEqualTo(connections);
     }
 
     @Test
@@ -443,19 +439,11 @@ class SettingsFileTest {
 
     @Test
     void passwordsAreNeverWritten() throws IOException {
-        Connection secret = ORDERS.with(new ConnectForm(
-                "http://a:1",
-                "root",
-                "s3cret",
-                new ConnectForm.Files("", "c", "k", "s3cret", TlsFiles.Check.ON, ConnectForm.Location.LOCAL, ""),
-                "",
-                "",
-                Set.of(),
-                '/',
-                "",
-                "",
-                "",
-                ""));
+        Connection secret = ORDERS.with(ConnectForm.of("http://a:1", '/')
+                .with(FormText.USER, "root")
+                .with(FormText.CERTIFICATE, "c")
+                .with(FormText.KEY, "k")
+                .withPasswords("s3cret", "s3cret"));
         KnownClusters known =
                 KnownClusters.none().with(List.of(secret)).withOpen(List.of(new OpenCluster.Unsaved(secret)));
         new SettingsFile(folder).save(with(Settings.defaults(), known));

@@ -1,14 +1,14 @@
 package io.e3fx.launcher.cluster.owner;
 
-import java.net.ConnectException;
-import java.io.EOFException;
 import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.OwnerLeavingException;
 import io.e3fx.os.Sockets;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -150,7 +150,8 @@ public record OwnerLink(int port, String secret) {
                         + "\r\nConnection: close\r\n\r\n",
                 responseDeadline);
         if (!response.isEmpty() && !response.startsWith("HTTP/")) {
-            throw new ClusterException("an earlier release of e3fx runs this cluster: quit that program, and start the cluster with this release");
+            throw new ClusterException(
+                    "an earlier release of e3fx runs this cluster: quit that program, and start the cluster with this release");
         }
         String[] headAndBody = response.split("\r\n\r\n", 2);
         if (headAndBody.length < 2) {
@@ -172,7 +173,8 @@ public record OwnerLink(int port, String secret) {
 
     private String exchange(String request, Duration responseDeadline) throws IOException {
         try (Socket socket = Sockets.direct()) {
-            socket.connect(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), (int) CONNECT_DEADLINE.toMillis());
+            socket.connect(
+                    new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), (int) CONNECT_DEADLINE.toMillis());
             socket.setSoTimeout((int) responseDeadline.toMillis());
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8).trim();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "tunnels use a loopback port there")
 class SocksAddressTest {
     static final List<String> UNUSABLE = List.of("x".repeat(100), "a:b", "100%", "${HOME}");
 

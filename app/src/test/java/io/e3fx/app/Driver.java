@@ -30,6 +30,7 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TabPane;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import javafx.stage.Stage;
@@ -89,6 +90,23 @@ public abstract class Driver {
         require(query + " can be clicked", () -> isUsable(query));
         robot.interact(() -> scrollTo(query));
         robot.clickOn(query);
+    }
+
+    /** Opens the controls for the TTL of the shown key, unless they are open. */
+    public void openTtl() {
+        switchOn("#ttl");
+    }
+
+    /** Opens the Details pane of the shown key, unless it is open. */
+    public void openDetails() {
+        switchOn("#details-toggle");
+    }
+
+    private void switchOn(String toggle) {
+        require(toggle + " can be clicked", () -> isUsable(toggle));
+        if (!FxExtension.onFx(((ToggleButton) usable(toggle).orElseThrow())::isSelected)) {
+            click(toggle);
+        }
     }
 
     /** Chooses an operation in the overview's Maintenance menu. */

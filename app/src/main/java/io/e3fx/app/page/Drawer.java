@@ -124,11 +124,6 @@ public final class Drawer extends BorderPane {
         Nodes.shownWhen(button, button.selectedProperty().or(BooleanExpression.booleanExpression(condition)));
     }
 
-    /** Adds a control to the right end of the buttons. */
-    public void addControl(Node control) {
-        buttons.getChildren().add(control);
-    }
-
     /** Opens and focuses the pane with the given ID. */
     void open(String id) {
         Pane pane = panes.get(id);

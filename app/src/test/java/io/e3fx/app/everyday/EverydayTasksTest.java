@@ -234,9 +234,9 @@ class EverydayTasksTest extends EditorWindow {
         typeInto("#ttl-dialog-time", "5 min");
         driver.click("#dialog-action");
 
+        driver.openTtl();
         driver.expect("the TTL", () -> driver.isUsable("#ttl-remove"));
-        assertThat(driver.robot().lookup("#modified-index").queryLabeled().getText())
-                .isEqualTo(index);
+        assertThat(driver.shows("Modified index " + index)).isTrue();
     }
 
     @Test
@@ -245,9 +245,9 @@ class EverydayTasksTest extends EditorWindow {
         connect();
         goTo("/app/flag");
 
-        driver.choose(AppCommand.TTL);
-        typeInto("#ttl-dialog-time", "5 min");
-        driver.click("#dialog-action");
+        driver.click("No expiry");
+        driver.type("5 min");
+        driver.press(KeyCode.ENTER);
         driver.expect("the TTL", () -> driver.isUsable("#ttl-remove"));
         long lease = cluster.entry("/app/flag").orElseThrow().lease();
         assertThat(cluster.http("POST", "/v3/lease/timetolive", "{\"ID\":\"" + lease + "\"}"))
@@ -257,7 +257,7 @@ class EverydayTasksTest extends EditorWindow {
         assertStored(Map.of("/app/flag", "on"));
         assertThat(cluster.entry("/app/flag").orElseThrow().lease()).isZero();
         assertShown("/app/flag", "on");
-        assertThat(driver.count("#no-lease")).isOne();
+        assertThat(driver.shows("No expiry")).isTrue();
     }
 
     @Test

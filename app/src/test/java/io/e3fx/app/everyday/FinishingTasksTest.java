@@ -141,7 +141,7 @@ class FinishingTasksTest extends EditorWindow {
         driver.reveal("/app");
 
         driver.copyToOtherCluster();
-        driver.expect("the value", () -> driver.isUsable("#preview-value") && driver.shows("Show as stored"));
+        driver.expect("the value", () -> driver.isUsable("#preview-value") && driver.showsPartly("bytes, 1 line"));
 
         Node value = driver.usable("#preview-value").orElseThrow();
         assertThat(FxExtension.onFx(() -> value.getLayoutBounds().getHeight())).isGreaterThan(70);

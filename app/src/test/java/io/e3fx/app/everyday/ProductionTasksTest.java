@@ -26,7 +26,7 @@ class ProductionTasksTest extends KitWindow {
 
     @Test
     void ttlRestoreAndNewKeyEachAskOnce() {
-        driver.click("#ttl-typed");
+        driver.openTtl();
         driver.type("2 h");
         driver.press(KeyCode.ENTER);
         driver.expect("the change", () -> driver.shows("/limit will expire in 2 h."));
@@ -46,7 +46,7 @@ class ProductionTasksTest extends KitWindow {
 
     @Test
     void secondEnterDoesNotConfirmATtl() {
-        driver.click("#ttl-typed");
+        driver.openTtl();
         driver.type("2 h");
         driver.press(KeyCode.ENTER);
         assertThat(driver.dialogs()).hasSize(1);

@@ -38,6 +38,7 @@ class ReadingTasksTest extends EditorWindow {
         driver.advance(Duration.ofSeconds(3));
 
         assertThat(get("/notice")).isEqualTo("{\"level\": \"info\", \"text\": \"\\u7ef4\\u62a4\\u4e2d\"}");
+        driver.openDetails();
         driver.expect("the summary", () -> driver.showsPartly("\"维护\" → \"维护中\""));
     }
 
@@ -47,11 +48,14 @@ class ReadingTasksTest extends EditorWindow {
         put("/100%", "{\"a\":1}");
         connect();
         focusKey("/dubbo%3A%2F%2Fa+%E4%B8%8A");
-        driver.expect("the name", () -> driver.shows("/dubbo://a+上"));
         driver.expect("the newline", () -> driver.shows("5 bytes, 1 line + final newline"));
+        driver.openDetails();
+        driver.expect("the name", () -> driver.shows("/dubbo://a+上"));
 
         focusKey("/100%");
-        driver.expect("neither", () -> driver.shows("7 bytes, 1 line") && !driver.shows("Percent-decoded"));
+        driver.expect("no decoded name", () -> driver.shows("7 B") && !driver.shows("Percent-decoded"));
+        driver.click("#details-toggle");
+        driver.expect("no newline", () -> driver.shows("7 bytes, 1 line"));
         List.of(KeyCode.DOWN, KeyCode.END).forEach(driver::press);
         driver.type(" 2");
         driver.press(KeyCode.SHORTCUT, KeyCode.S);

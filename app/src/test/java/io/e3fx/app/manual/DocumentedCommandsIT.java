@@ -121,6 +121,7 @@ class DocumentedCommandsIT {
         driver.press(KeyCode.SHORTCUT, KeyCode.A);
         driver.type(page.input("Hello, etcd"));
         page.click("Save");
+        page.click("Details");
         page.see("Recent history");
         driver.await("both versions", () -> driver.showsPartly("Version 1,") && driver.showsPartly("Version 2,"));
 

@@ -374,7 +374,7 @@ class Pictures {
         driver.await("time travel", () -> driver.isUsable("#revision-previous"));
         picture("revision");
         fire("#revision-leave");
-        driver.await("the lease", () -> driver.isUsable("#lease"));
+        driver.openTtl();
         driver.click("#lease");
         driver.await("its key", () -> driver.isUsable("#leases-revoke"));
         fire("#leases-keep");

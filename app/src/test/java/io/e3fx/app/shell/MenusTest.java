@@ -69,6 +69,7 @@ class MenusTest extends KitWindow {
         driver.advance(Duration.ofMillis(400));
         driver.press(KeyCode.ENTER);
         driver.click("#search-close");
+        driver.openDetails();
         driver.expect("the history", () -> driver.shows("Version 1, revision 2") && driver.shows("first"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
 

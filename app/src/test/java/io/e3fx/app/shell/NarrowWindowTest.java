@@ -19,6 +19,7 @@ class NarrowWindowTest extends KitWindow {
     void foldsDetailsAndRestoresTheWideLayout() {
         resize(1280);
         openKey();
+        driver.openDetails();
         Settings.Dividers wide = dividers();
 
         resize(680);

@@ -157,7 +157,8 @@ class ShellWindowTest extends KitWindow {
         assertThat(enabled(all)).containsExactly(all);
         driver.advance(Duration.ofSeconds(10));
         assertThat(enabled(all)).containsExactly(AppCommand.EDIT);
-        assertThat(driver.isUsable("#full-history")).isFalse();
+        assertThat(driver.count("#key-history")).isOne();
+        assertThat(driver.isUsable("#key-history")).isFalse();
         driver.open("leases");
         assertThat(driver.isUsable("#leases-grant")).isFalse();
 

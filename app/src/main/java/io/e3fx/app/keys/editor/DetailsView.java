@@ -11,30 +11,28 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.lease.Lease;
-import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
 import javafx.event.ActionEvent;
 import javafx.event.Event;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** The exact name, revisions, size, lease, TTL and recent history of the selected key. */
+/** The revisions, size, lease and recent history of the selected key. Follows the key only while it is on screen. */
 public final class DetailsView extends ScrollPane implements AutoCloseable {
-
-    /** The maximum displayed length of a key. A longer key is truncated for display, but copied in full. */
-    private static final int MAX_KEY_CHARS = 400;
 
     /** The URL of a Dubbo provider lists all of its methods. */
     private static final int MAX_DECODED_CHARS = 2_000;
@@ -42,15 +40,12 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
     private final EditorViewModel model;
     private final LoadingDelay loading;
     private final Texts texts;
-    private final TtlPane ttl;
     private final Optional<RecentHistoryPane> history;
     private final ConnectionSettings access;
     private final MenuButton copyAs;
     private final VBox properties = Nodes.column("details-properties");
     private final VBox content = Nodes.column("details-content");
     private final Subscriptions subscriptions = new Subscriptions();
-    private final Label kind = Nodes.label("", "property-name");
-    private final Label key = Nodes.paragraph("", "command-text");
     private final Label decodedKey = Nodes.paragraph("", "command-text");
     private final Label modified;
     private final Label created;
@@ -58,13 +53,15 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
     private final Label size;
     private final Label noLease;
     private final Label pastLease;
+    private final Hyperlink lease = new Hyperlink();
+    private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
     private boolean isPast;
     private Optional<KeyNode> shown = Optional.empty();
 
     /**
      * Creates a view of the key that {@code model} is showing.
      *
-     * @param ttl the TTL pane, which this view closes
+     * @param openLease shows the lease with the given ID
      * @param history the history pane, which this view closes; absent if the API has no history
      * @param copyItems the items of the Copy menu
      * @param mailbox used to show the details one JavaFX pulse after the value, because showing both at once would
@@ -73,14 +70,13 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
     public DetailsView(
             EditorViewModel model,
             Texts texts,
-            TtlPane ttl,
+            LongConsumer openLease,
             Optional<RecentHistoryPane> history,
             ConnectionSettings access,
             List<MenuItem> copyItems,
             FxMailbox mailbox) {
         this.model = model;
         this.texts = texts;
-        this.ttl = ttl;
         this.history = history;
         this.access = access;
         copyAs = new Controls(texts, "menu").named("copy", new MenuButton(), Styles.SMALL);
@@ -90,26 +86,21 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         HBox head = new HBox(Nodes.label(texts.get("details.title"), "section-title"), Nodes.spacer(), copyAs);
         head.setAlignment(Pos.CENTER_LEFT);
         getStyleClass().addAll("details", "edge-to-edge");
-        key.setId("exact-key");
-        properties.getChildren().add(Nodes.column("exact-key", kind, key));
         modified = addProperty("details.modifiedIndex", "modified-index");
         created = addProperty("details.createdIndex", "created-index");
         version = addProperty("details.version", "version");
         size = addProperty("details.size", "size");
         noLease = addProperty("details.lease", "no-lease");
         pastLease = addProperty("details.lease", "past-lease");
+        addProperty("details.lease", "details-lease", lease);
+        lease.setOnAction(_ -> shown.ifPresent(node -> openLease.accept(node.lease())));
         decodedKey.setId("decoded-key");
         Node decoded =
-                Nodes.column("exact-key", Nodes.label(texts.get("details.decoded"), "property-name"), decodedKey);
+                Nodes.column("decoded-key", Nodes.label(texts.get("details.decoded"), "property-name"), decodedKey);
         properties
                 .getChildren()
-                .add(1, Nodes.shownWhen(decoded, decodedKey.textProperty().isNotEmpty()));
+                .addFirst(Nodes.shownWhen(decoded, decodedKey.textProperty().isNotEmpty()));
         content.addEventFilter(ActionEvent.ACTION, this::ignoreIfOutdated);
-        content.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
-            if (press.getCode() == KeyCode.ENTER) {
-                ignoreIfOutdated(press);
-            }
-        });
         setContent(content);
         setFitToWidth(true);
         setHbarPolicy(ScrollBarPolicy.NEVER);
@@ -118,14 +109,16 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         show(Optional.empty(), false);
         Nodes.addLazily(
                 content,
-                Stream.<Node>concat(Stream.of(head, properties, ttl), history.stream())
+                Stream.<Node>concat(Stream.of(head, properties), history.stream())
                         .toArray(Node[]::new));
-        subscriptions.add(model.stateProperty().subscribe(_ -> mailbox.post(this::update)));
-    }
-
-    /** Disables the controls that change the TTL. */
-    public void setTtlDenied(boolean isDenied) {
-        ttl.setDenied(isDenied);
+        subscriptions.onChange(
+                () -> {
+                    if (isOnScreen.getValue()) {
+                        mailbox.post(this::update);
+                    }
+                },
+                model.stateProperty(),
+                isOnScreen);
     }
 
     /** Reloads the history if it could not be read. */
@@ -136,7 +129,6 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
     @Override
     public void close() {
         subscriptions.close();
-        ttl.close();
         history.ifPresent(RecentHistoryPane::close);
     }
 
@@ -162,15 +154,9 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
         copyAs.setDisable(node.isEmpty());
         Nodes.show(properties, node.isPresent());
         node.ifPresent(this::showProperties);
-
-        // Show the TTL only for keys and v2 directories. A v3 directory is only a prefix, and has no TTL.
-        Optional<KeyNode> expiring =
-                node.filter(now -> !now.path().isRoot() && (access.has(Trait.DIRECTORIES) || now instanceof KeyRow));
-        expiring.ifPresent(ttl::show);
-        Nodes.show(ttl, expiring.isPresent() && !isPast);
         history.ifPresent(pane -> {
             // A restored draft does not know its key's version until the key has been read.
-            Optional<KeyEntry> versioned = expiring.map(now -> now instanceof KeyRow row ? row.entry() : null)
+            Optional<KeyEntry> versioned = node.map(now -> now instanceof KeyRow row ? row.entry() : null)
                     .filter(entry -> entry.version() > 0);
             versioned.ifPresent(pane::show);
             Nodes.show(pane, versioned.isPresent());
@@ -179,9 +165,7 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
 
     private void showProperties(KeyNode node) {
         String name = node.path().toString();
-        key.setText(Texts.truncated(name, MAX_KEY_CHARS));
         decodedKey.setText(Texts.truncated(PercentEncoding.decoded(name).orElse(""), MAX_DECODED_CHARS));
-        kind.setText(texts.get(node instanceof DirectoryNode ? "details.directory" : "details.key"));
         boolean hasRevisions = node.createRevision() > 0;
         modified.setText(hasRevisions ? Texts.number(node.modRevision()) : "");
         created.setText(hasRevisions ? Texts.number(node.createRevision()) : "");
@@ -191,14 +175,18 @@ public final class DetailsView extends ScrollPane implements AutoCloseable {
                 .map(value -> texts.get("details.bytes", Texts.number(value.size())))
                 .orElse(""));
         boolean hasNoLease = access.has(Trait.LEASES) && node instanceof KeyRow && !node.expires();
-        boolean hadLease = isPast && node instanceof KeyRow && !hasNoLease;
+        String leaseId = node.lease() == 0 ? "" : Lease.hexId(node.lease());
         noLease.setText(hasNoLease ? texts.get("details.lease.none") : "");
-        pastLease.setText(hadLease ? Lease.hexId(node.lease()) : "");
+        pastLease.setText(isPast ? leaseId : "");
+        lease.setText(isPast ? "" : leaseId);
     }
 
-    /** Adds a line that is hidden while the returned label is empty. */
     private Label addProperty(String name, String id) {
-        Label label = Nodes.label("", "property-value");
+        return addProperty(name, id, Nodes.label("", "property-value"));
+    }
+
+    /** Adds a line that is hidden while the label is empty. */
+    private <T extends Labeled> T addProperty(String name, String id, T label) {
         label.setId(id);
         properties
                 .getChildren()

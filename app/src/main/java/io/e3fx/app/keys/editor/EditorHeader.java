@@ -29,6 +29,7 @@ final class EditorHeader extends HBox {
     private final EditorActions actions;
     private final Texts texts;
     private final Breadcrumb breadcrumb;
+    private final Button find;
     private final Button edit;
     private final Button save;
     private final Button revert;
@@ -59,6 +60,8 @@ final class EditorHeader extends HBox {
         getStyleClass().add("pane-header");
         setAlignment(Pos.CENTER_LEFT);
         breadcrumb = new Breadcrumb(actions::open);
+        find = Nodes.iconButton(Icon.SEARCH, texts.get("value.find"), () -> {});
+        find.setId("value-find");
         edit = Nodes.button(Icon.EDIT, texts.get("editor.edit"), begin, Styles.ACCENT);
         save = Nodes.button(
                 Icon.SAVE,
@@ -102,7 +105,7 @@ final class EditorHeader extends HBox {
         lead.setAlignment(Pos.CENTER_LEFT);
         lead.setMinSize(0, 0);
         lead.setPrefSize(0, 0);
-        getChildren().addAll(lead, compare, revert, save, edit, delete);
+        getChildren().addAll(lead, find, compare, revert, save, edit, delete);
     }
 
     /** In a narrow header, reduces the less used buttons to icons to leave space for the path. */
@@ -110,6 +113,12 @@ final class EditorHeader extends HBox {
         for (ButtonBase button : List.of(revert, compare)) {
             button.setContentDisplay(isNarrow ? ContentDisplay.GRAPHIC_ONLY : ContentDisplay.LEFT);
         }
+        boolean hasValue = model.stateProperty().get().shown().isPresent() || edit.isVisible();
+        Nodes.show(find, hasValue && !(isNarrow && save.isVisible()));
+    }
+
+    void setOnFind(Runnable action) {
+        find.setOnAction(_ -> action.run());
     }
 
     void show(EditState state, EditorPages.Page page) {
@@ -134,6 +143,7 @@ final class EditorHeader extends HBox {
         compare.setDisable(!(state instanceof EditState.Editing editing && editing.isChanged()) && !isBusy);
         compare.setSelected(page instanceof EditorPages.Page.DraftChange);
         save.setText(texts.get(isBusy ? "editor.saving" : "editor.save"));
+        arrange(getWidth() < NARROW);
     }
 
     void enableWhen(BooleanExpression canEdit, BooleanExpression canSave, BooleanExpression canDelete) {

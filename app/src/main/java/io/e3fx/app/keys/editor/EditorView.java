@@ -52,7 +52,6 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     private final MergeView merge;
     private final Finder comparisonFinder;
     private final Finder mergeFinder;
-    private final EditorFooter footer;
     private final Subscriptions subscriptions = new Subscriptions();
     private Function<EditState.Gone, Node> missingView = _ -> new Region();
 
@@ -70,9 +69,9 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         banner = new EditorBanner(model, pages, own, values, failureMessages, this::focus);
         header = new EditorHeader(
                 model, pages, actions, texts, banner.pane().notice(), this::edit, this::save, this::focus);
+        header.setOnFind(() -> shownFinder().ifPresent(Finder::find));
         getStyleClass().add("editor");
         value = new ValuePane(texts.get("editor.value.accessible"), values, model.charsets());
-        footer = new EditorFooter(texts, value::changeLineEndings);
         Button back = new Controls(texts, "compare").button("back", Icon.EDIT, this::back);
         comparison = new ComparisonView(values.background(), texts, back);
         merge = new MergeView(values.background(), texts, this::useMerged, this::back);
@@ -86,16 +85,12 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         setTop(new VBox(header, banner.pane()));
         content = new Slot(value);
         setCenter(content);
-        setBottom(footer);
         loading = new LoadingDelay(values.background().scheduler(), this::show);
         subscriptions.add(loading::stop);
         value.deferLayout();
         value.finder().setEditRelease(this::endUnchangedEdit);
         model.setTypingFinisher(value::finishTyping);
         subscriptions.add(() -> model.setTypingFinisher(() -> {}));
-        subscriptions.add(value.provisionalProperty().subscribe(footer::holdSize));
-        subscriptions.add(value.lineEndingsProperty().subscribe(footer::showLineEndings));
-        subscriptions.add(model.unstoredDraftsProperty().subscribe(footer::setUnstored));
         subscriptions.add(value.valueProperty().subscribe(this::typed));
         subscriptions.add(value.invalidInputProperty().subscribe(model::setSavingBlocked));
         subscriptions.add(value.charsetProperty().subscribe(model::setCharset));
@@ -319,7 +314,6 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     /** Leaves a value that is on screen in place. Anything else has buttons that would act on the previous key. */
     private void showWaiting() {
         if (!isVisible() || !content.shows(value)) {
-            Nodes.show(footer, false);
             content.show(new Region());
         }
     }
@@ -328,8 +322,6 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         Bytes text = state.typed().orElse(base.value().orElse(Bytes.EMPTY));
         value.setBase(base.value().orElse(Bytes.EMPTY));
         value.show(base.path(), text, base.value().equals(Optional.of(text)) ? base.modRevision() : 0);
-        footer.show(state, base, text);
-        Nodes.show(footer, page instanceof Page.Value);
         Node before = content.shownProperty().get();
         boolean hadFocus = Nodes.ownsFocus(before);
         content.show(
@@ -378,7 +370,6 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     }
 
     private void showEmpty(EditState state) {
-        Nodes.show(footer, false);
         switch (state) {
             case EditState.Gone gone
             when model.isPast() ->

@@ -7,7 +7,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.layout.HBox;
 
 /** Shows a property's name and value. If space is short, the name wraps so that the value is not truncated. */
-class PropertyLine extends HBox {
+final class PropertyLine extends HBox {
 
     PropertyLine(String name, Labeled value) {
         Label heading = Nodes.paragraph(name, "property-name");

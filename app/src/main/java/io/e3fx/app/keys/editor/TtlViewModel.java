@@ -21,7 +21,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 /** Changes the TTL of the displayed key or directory. Confined to the FX thread. */
 public final class TtlViewModel {
 
-    /** What the pane shows about the last change. Immutable. */
+    /** What the bar shows about the last change. Immutable. */
     public sealed interface State {
         /** No change was requested, or it succeeded. */
         record Idle() implements State {}

@@ -60,6 +60,13 @@ public record Settings(
     /** A window's position and size, frame included. A maximized window stores those that it returns to. */
     public record Bounds(double x, double y, double width, double height, boolean isMaximized) {}
 
+    /** What the user last did with the Details pane. */
+    public enum DetailsChoice {
+        NONE,
+        OPEN,
+        CLOSED
+    }
+
     /**
      * The divider positions of a cluster's page.
      *
@@ -68,7 +75,8 @@ public record Settings(
      * @param tools where the drawer begins, as a share of the height
      * @param columns the column widths of the directory table
      */
-    public record Dividers(double tree, double details, double tools, ColumnWidths columns, boolean showsDetails) {
+    public record Dividers(
+            double tree, double details, double tools, ColumnWidths columns, DetailsChoice detailsChoice) {
 
         /** Clamps the divider positions so that no pane is collapsed. NaN becomes the minimum position. */
         public Dividers {
@@ -82,11 +90,11 @@ public record Settings(
         }
 
         public static Dividers defaults() {
-            return new Dividers(0.25, 0.76, 0.55, ColumnWidths.defaults(), true);
+            return new Dividers(0.25, 0.76, 0.55, ColumnWidths.defaults(), DetailsChoice.NONE);
         }
 
         Dividers with(ColumnWidths newColumns) {
-            return new Dividers(tree, details, tools, newColumns, showsDetails);
+            return new Dividers(tree, details, tools, newColumns, detailsChoice);
         }
     }
 

@@ -62,7 +62,8 @@ final class SettingsJson {
                 .with("jsonAsStored", !settings.formatsJson())
                 .with("treeDivider", dividers.tree())
                 .with("detailsDivider", dividers.details())
-                .with("detailsHidden", !dividers.showsDetails())
+                .with("detailsHidden", dividers.detailsChoice() == Settings.DetailsChoice.CLOSED)
+                .with("detailsOpened", dividers.detailsChoice() == Settings.DetailsChoice.OPEN)
                 .with("toolsDivider", dividers.tools())
                 .with("columns", columns)
                 .with("recent", clusters.recent())
@@ -287,7 +288,14 @@ final class SettingsJson {
                 number(json, "detailsDivider").orElse(defaults.details()),
                 number(json, "toolsDivider").orElse(defaults.tools()),
                 json.fields().containsKey("columns") ? columns(json.object("columns")) : defaults.columns(),
-                !json.isTrue("detailsHidden"));
+                detailsChoice(json));
+    }
+
+    private static Settings.DetailsChoice detailsChoice(JsonObject json) {
+        if (json.isTrue("detailsHidden")) {
+            return Settings.DetailsChoice.CLOSED;
+        }
+        return json.isTrue("detailsOpened") ? Settings.DetailsChoice.OPEN : Settings.DetailsChoice.NONE;
     }
 
     private static ColumnWidths columns(JsonObject json) {

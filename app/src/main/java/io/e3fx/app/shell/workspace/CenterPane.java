@@ -18,7 +18,6 @@ import io.e3fx.app.ui.Slot;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.DirectoryNode;
-import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
@@ -95,7 +94,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         });
     }
 
-    /** Whether the selection has details to show. A directory has none, unless it is a v2 directory with a TTL. */
+    /** Whether the selection has details to show. A directory has none. */
     ObservableValue<Boolean> hasDetailsProperty() {
         return hasDetails;
     }
@@ -169,8 +168,10 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         ObservableValue<Node> ofEditor = editor.showsValue()
                 .flatMap(showsValue -> showsValue ? value : null)
                 .orElse(editor);
-        ObservableValue<Node> ofOthers =
-                content.shownProperty().map(shown -> shown.equals(directory) ? directory.table() : shown);
+        ObservableValue<Node> ofDirectory =
+                Nodes.onScreen(directory.table()).map(hasRows -> hasRows ? directory.table() : directory);
+        ObservableValue<Node> ofOthers = content.shownProperty()
+                .flatMap(shown -> shown.equals(directory) ? ofDirectory : content.shownProperty());
         return content.shownProperty().flatMap(shown -> shown.equals(editor) ? ofEditor : ofOthers);
     }
 
@@ -239,7 +240,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         boolean hadFocus = Nodes.ownsFocus(content);
         if (hasNothingToShow(state)) {
             showEmptyKeyspace();
-            hasDetails.set(state.shown().filter(KeyNode::expires).isPresent());
+            hasDetails.set(false);
         } else {
             showSelection(state);
         }
@@ -280,7 +281,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
             if (hadFocus) {
                 focusValue();
             }
-            hasDetails.set(state.shown().filter(KeyNode::expires).isPresent());
+            hasDetails.set(false);
         } else {
             boolean hadFocus = directory.isFocusWithin();
             content.show(editor);

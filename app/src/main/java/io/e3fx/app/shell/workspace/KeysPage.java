@@ -3,8 +3,9 @@ package io.e3fx.app.shell.workspace;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.editor.DetailsView;
+import io.e3fx.app.keys.editor.KeyLine;
 import io.e3fx.app.keys.editor.RecentHistoryPane;
-import io.e3fx.app.keys.editor.TtlPane;
+import io.e3fx.app.keys.editor.TtlContext;
 import io.e3fx.app.keys.editor.TtlViewModel;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.search.SearchTool;
@@ -21,6 +22,7 @@ import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.page.WritePermissions.Target;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.SettingsStore;
+import io.e3fx.app.ui.Lazy;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Slot;
 import io.e3fx.app.ui.Subscriptions;
@@ -32,6 +34,8 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.layout.BorderPane;
 
 /** The Keys page: the tree, the editor and Details, or the outage that replaces them. Confined to the FX thread. */
@@ -50,7 +54,8 @@ final class KeysPage implements AutoCloseable {
     private final TabCommands tabs;
     private final CenterPane center;
     private final TreePane treePane;
-    private final DetailsView details;
+    private final KeyLine line;
+    private final Lazy<DetailsView> details;
     private final KeysSplit split;
     private final Slot slot;
     private final BooleanProperty waiting;
@@ -94,17 +99,40 @@ final class KeysPage implements AutoCloseable {
                 context);
         treePane = new TreePane(cluster, center, commands, search, operations, host.clipboard(), context);
         FirstV2Key.follow(page, center, commands, settingsStore);
-        details = createDetails();
+        details = new Lazy<>(this::createDetails);
         waiting = new SimpleBooleanProperty(cluster.isStarting());
         // The page opens with a directory, so a layout with the Details pane would be discarded.
         ObservableValue<Boolean> hasDetails = waiting.flatMap(waits -> waits ? null : outage.replacesKeys())
                 .flatMap(isReplaced -> isReplaced ? null : center.hasDetailsProperty())
                 .orElse(false);
         split = new KeysSplit(
-                treePane, center, details, hasDetails, settingsStore.settings().dividers());
+                treePane,
+                center,
+                details::get,
+                hasDetails,
+                settingsStore.settings().dividers());
         slot = new Slot(split);
         frame.setCenter(slot);
-        panes.drawer().addControl(split.detailsToggle(context.texts()));
+        line = new KeyLine(
+                cluster.editor(),
+                center.editor(),
+                context.values(),
+                ttlContext(),
+                cluster.session().past().map(_ -> historyButton()),
+                split.detailsToggle(context.texts()));
+        center.setBottom(line);
+    }
+
+    private ButtonBase historyButton() {
+        Button button =
+                commands.button(AppCommand.HISTORY, Icon.HISTORY, page.text(AppCommand.HISTORY.textKey()), Styles.FLAT);
+        button.setId("key-history");
+        button.setGraphic(null);
+        return button;
+    }
+
+    private void openLease(long id) {
+        panes.follow(new Link.Lease(id));
     }
 
     private DetailsView createDetails() {
@@ -112,7 +140,7 @@ final class KeysPage implements AutoCloseable {
         DetailsView details = new DetailsView(
                 cluster.editor(),
                 texts,
-                ttlPane(),
+                this::openLease,
                 cluster.session().pastRevisions().map(revisions -> {
                     RecentHistoryPane pane = new RecentHistoryPane(
                             revisions,
@@ -131,7 +159,7 @@ final class KeysPage implements AutoCloseable {
         return details;
     }
 
-    private TtlPane ttlPane() {
+    private TtlContext ttlContext() {
         PageContext context = page.context();
         TtlViewModel model = new TtlViewModel(
                 cluster.access(),
@@ -140,16 +168,14 @@ final class KeysPage implements AutoCloseable {
                 cluster.editor()::reload,
                 page.safeguard()::beforeChangingTtl);
         cluster.onRecovery(model::recover);
-        TtlPane pane =
-                new TtlPane(model, context.texts(), context.failureMessages(), cluster.leaseClock(), context.clock());
-        cluster.session()
-                .leases()
-                .ifPresent(leases ->
-                        pane.showLeases(leases, context.background(), id -> panes.follow(new Link.Lease(id))));
-        if (cluster.session().isSnapshot()) {
-            pane.showStoredTtl();
-        }
-        return pane;
+        return new TtlContext(
+                model,
+                cluster.leaseClock(),
+                cluster.session().leases(),
+                this::openLease,
+                cluster.session().isSnapshot(),
+                commands.allowedProperty(AppCommand.TTL),
+                context.failureMessages());
     }
 
     /** Registers the page's commands, and returns what holds those that have to wait for a key. */
@@ -206,7 +232,6 @@ final class KeysPage implements AutoCloseable {
                 cluster.keys().linesProperty());
         scope.watch(outage.replacesKeys(), this::showOutage);
         center.editor().denySavingWhen(page.availability().denied(Need.PUT));
-        scope.watch(commands.allowedProperty(AppCommand.TTL), isAllowed -> details.setTtlDenied(!isAllowed));
         scope.watch(
                 permissions.deniedProperty(),
                 denied -> center.showDenial(
@@ -234,7 +259,7 @@ final class KeysPage implements AutoCloseable {
     Settings.Dividers dividers(ColumnWidths columns) {
         KeysSplit.WideLayout wide = split.wideLayout();
         return new Settings.Dividers(
-                wide.tree(), wide.details(), panes.drawer().divider(), columns, wide.showsDetails());
+                wide.tree(), wide.details(), panes.drawer().divider(), columns, wide.detailsChoice());
     }
 
     ObservableValue<Node> toastArea() {
@@ -284,6 +309,7 @@ final class KeysPage implements AutoCloseable {
         tabs.close();
         treePane.close();
         center.close();
-        details.close();
+        line.close();
+        details.ifBuilt().ifPresent(DetailsView::close);
     }
 }

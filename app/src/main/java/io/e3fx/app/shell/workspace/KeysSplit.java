@@ -1,13 +1,15 @@
 package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.shell.settings.Settings;
+import io.e3fx.app.shell.settings.Settings.DetailsChoice;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.icons.Icon;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.BorderPane;
@@ -15,7 +17,7 @@ import javafx.scene.layout.Region;
 
 /**
  * Arranges the key tree, the center pane and the Details pane side by side. The Details pane is hidden while the center
- * pane shows a directory's table, and when the user hides it. In a narrow window it folds away, and opens below the
+ * pane shows a directory's table, and until the user opens it or the window is wide. In a narrow window it folds away, and opens below the
  * center pane.
  */
 final class KeysSplit extends SplitPane {
@@ -26,28 +28,34 @@ final class KeysSplit extends SplitPane {
     /** Below this width, three columns leave too little for the value. */
     private static final double MIN_THREE_COLUMN_WIDTH = 860;
 
+    /** From this width on, the Details pane leaves enough for the value, so it is open unless the user has closed it. */
+    private static final double MIN_WIDE_WIDTH = 1600;
+
     private static final double NARROW_TREE_WIDTH = 215;
     private static final double NARROW_DETAILS_SHARE = 0.5;
 
     private final BorderPane middle;
-    private final Region details;
+    private final BorderPane details = new BorderPane();
+    private final Supplier<Node> detailsContent;
     private final ObservableValue<Boolean> hasDetails;
     private final BooleanProperty detailsShown = new SimpleBooleanProperty();
     private double detailsDivider;
+    private DetailsChoice detailsChoice;
 
     /** Present while the window is narrow: the layout to return to. */
     private Optional<WideLayout> folded = Optional.empty();
 
     /** The user's layout of three columns. The dividers are shares of {@code width}, which is 0 before any layout. */
-    record WideLayout(double tree, double details, boolean showsDetails, double width) {}
+    record WideLayout(double tree, double details, DetailsChoice detailsChoice, double width) {}
 
     KeysSplit(
             Region tree,
             Region center,
-            Region details,
+            Supplier<Node> detailsContent,
             ObservableValue<Boolean> hasDetails,
             Settings.Dividers dividers) {
-        this.details = details;
+        this.detailsContent = detailsContent;
+        details.getStyleClass().add("details-pane");
         middle = new BorderPane(center);
         getItems().addAll(tree, middle);
         this.hasDetails = hasDetails;
@@ -57,7 +65,8 @@ final class KeysSplit extends SplitPane {
         setResizableWithParent(details, false);
         setDividerPositions(dividers.tree());
         detailsDivider = dividers.details();
-        detailsShown.set(dividers.showsDetails());
+        detailsChoice = dividers.detailsChoice();
+        detailsShown.set(detailsChoice == DetailsChoice.OPEN);
         hasDetails.subscribe(_ -> showDetails());
         detailsShown.subscribe(_ -> showDetails());
     }
@@ -76,6 +85,17 @@ final class KeysSplit extends SplitPane {
         double before = getWidth();
         super.resize(width, height);
         foldOrUnfold(before, width);
+        if (folded.isEmpty()) {
+            detailsShown.set(wantsDetails());
+        }
+    }
+
+    private boolean wantsDetails() {
+        return switch (detailsChoice) {
+            case OPEN -> true;
+            case CLOSED -> false;
+            case NONE -> getWidth() >= MIN_WIDE_WIDTH;
+        };
     }
 
     /** Returns the layout to store, which a narrow window does not change. */
@@ -85,17 +105,20 @@ final class KeysSplit extends SplitPane {
 
     /** Creates the button that shows and hides the Details pane. */
     ToggleButton detailsToggle(Texts texts) {
-        ToggleButton toggle = new ToggleButton(texts.get("details.title"), Icon.INFO.view());
+        ToggleButton toggle = Nodes.unshrinkable(new ToggleButton(texts.get("details.title")));
         toggle.setId("details-toggle");
-        toggle.getStyleClass().addAll("tool-name", "flat");
+        toggle.getStyleClass().add("flat");
         toggle.selectedProperty().bindBidirectional(detailsShown);
-        // It keeps its space, so that the bar's height does not change.
-        toggle.visibleProperty().bind(hasDetails);
+        toggle.setOnAction(_ -> {
+            if (folded.isEmpty()) {
+                detailsChoice = toggle.isSelected() ? DetailsChoice.OPEN : DetailsChoice.CLOSED;
+            }
+        });
         return toggle;
     }
 
     private WideLayout layoutAt(double width) {
-        return new WideLayout(getDividerPositions()[0], detailsDivider(), detailsShown.get(), width);
+        return new WideLayout(getDividerPositions()[0], detailsDivider(), detailsChoice, width);
     }
 
     private void foldOrUnfold(double before, double width) {
@@ -105,7 +128,7 @@ final class KeysSplit extends SplitPane {
         }
         WideLayout wide = folded.orElseGet(() -> layoutAt(before));
         folded = isNarrow ? Optional.of(wide) : Optional.empty();
-        detailsShown.set(!isNarrow && wide.showsDetails());
+        detailsShown.set(!isNarrow && wantsDetails());
         showDetails();
         // Lay out first, because the first pass after a resize moves the dividers.
         applyCss();
@@ -121,6 +144,9 @@ final class KeysSplit extends SplitPane {
         detailsDivider = detailsDivider();
         boolean isShown = hasDetails.getValue() && detailsShown.get();
         boolean isAttached = isShown || details.getScene() != null;
+        if (isShown) {
+            details.setCenter(detailsContent.get());
+        }
         Nodes.show(details, isShown);
         details.setMinWidth(isShown ? MIN_DETAILS_WIDTH : 0);
         details.setMaxWidth(isShown ? USE_COMPUTED_SIZE : 0);

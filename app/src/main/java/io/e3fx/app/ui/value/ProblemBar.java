@@ -3,6 +3,7 @@ package io.e3fx.app.ui.value;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.EncodedText;
+import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.ui.Banner.Tone;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
@@ -24,7 +25,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 
-/** The bar below a value, which shows a syntax error or describes the display mode. Hidden if there is no message. */
+/** The bar below a value, which shows a syntax error or what could mislead about the display mode. Hidden if there is no message. */
 final class ProblemBar extends HBox implements AutoCloseable {
 
     private final ValueViewModel model;
@@ -34,11 +35,10 @@ final class ProblemBar extends HBox implements AutoCloseable {
     private final Label message = Nodes.label("", "problem-sentence");
     private final Button jump;
     private final Button back;
-    private final Button expand;
-    private final Button unescape;
     private final Button loadKeys;
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<FormatCheck.Invalid> syntaxError = Optional.empty();
+    private Optional<ValueWarning.LostBytes> lostBytes = Optional.empty();
 
     /** Moves the cursor to a position in the value. */
     interface Jump {
@@ -59,29 +59,14 @@ final class ProblemBar extends HBox implements AutoCloseable {
             model.showAs(Display.AS_IS);
             focusValue.run();
         };
-        Runnable showExpanded = () -> {
-            model.showAs(model.stateProperty().get().expansion());
-            focusValue.run();
-        };
         Runnable showError = () -> {
             model.showEditableText();
             syntaxError.ifPresent(error -> jumping.to(error.line(), error.column()));
         };
         jump = ui.id("problem", ui.button("jump", showError, Styles.FLAT, Styles.ACCENT));
         back = ui.id("as-is", ui.button("back", showAsIs, Styles.FLAT, Styles.ACCENT));
-        expand = ui.button("expand", showExpanded, Styles.FLAT, Styles.ACCENT);
-        unescape = ui.button("unescape", showExpanded, Styles.FLAT, Styles.ACCENT);
-        getChildren()
-                .addAll(
-                        picture,
-                        Nodes.truncating(message),
-                        jump,
-                        back,
-                        expand,
-                        unescape,
-                        loadKeys,
-                        Nodes.spacer(),
-                        boxes);
+        getChildren().addAll(picture, Nodes.truncating(message), jump, back, loadKeys, Nodes.spacer(), boxes);
+        subscriptions.watch(model.contentProperty(), content -> lostBytes = ValueWarning.LostBytes.of(content.bytes()));
         subscriptions.onChange(
                 this::show,
                 model.stateProperty(),
@@ -117,24 +102,25 @@ final class ProblemBar extends HBox implements AutoCloseable {
                             EncryptedValue.of(content.bytes()).orElseThrow().keyName()));
         } else if (now.display().isText() && now.check().orElse(null) instanceof FormatCheck.Invalid error) {
             invalid(now, error);
-        } else if (now.display() == Display.AS_IS && now.isExpandable()) {
-            showMessage(Tone.INFO, texts.get("display.remark.AS_IS"));
-        } else if (now.display() == Display.AS_IS && now.expansion() == Display.UNESCAPED) {
-            showMessage(Tone.INFO, texts.get("value.escaped"));
-        } else if (now.display() == Display.EXPANDED && model.layout().hasEscapes()) {
-            showMessage(Tone.INFO, texts.get("value.escaped.oneLine"));
-        } else if (now.display() != Display.AS_IS) {
+        } else if (needsRemark(now.display())) {
             showMessage(Tone.INFO, texts.get("display.remark." + now.display()));
+        } else if (lostBytes.isPresent()) {
+            showMessage(
+                    Tone.WARNING, texts.get("editor.replaced", lostBytes.get().replacementCount()));
         } else {
             checked(now, now.check());
         }
         Nodes.show(jump, syntaxError.isPresent());
-        boolean canShowAsIs = now.display().isExpansion()
-                ? syntaxError.isEmpty()
-                : now.facts().bytes() == ByteKind.TEXT;
-        Nodes.show(back, now.display() != Display.AS_IS && canShowAsIs);
-        Nodes.show(expand, now.display() == Display.AS_IS && now.isExpandable());
-        Nodes.show(unescape, now.display() == Display.AS_IS && now.expansion() == Display.UNESCAPED);
+        Nodes.show(back, !now.display().isText() && now.facts().bytes() == ByteKind.TEXT);
+    }
+
+    /** Whether there is more to say about the display mode than its name. */
+    private boolean needsRemark(Display display) {
+        return switch (display) {
+            case FORMATTED, MINIFIED, PROTOBUF -> true;
+            case OBJECT -> boxes.isVisible();
+            case AS_IS, EXPANDED, UNESCAPED, DECODED, DECODED_BYTES, BYTES, HEX, BASE64, UNPACKED -> false;
+        };
     }
 
     private void showMissing(EncodedText content, ValueState now) {

@@ -1,10 +1,13 @@
 package io.e3fx.app.ui.value;
 
+import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.LineEndings;
 import io.e3fx.app.format.ValueWarning;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.ShrinkingRow;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.text.TextKeyBindings;
@@ -12,16 +15,23 @@ import io.e3fx.app.ui.text.TextNames;
 import io.e3fx.app.ui.text.TextView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.syntax.Formats;
 import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.geometry.Side;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
@@ -31,19 +41,35 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
 
     private final ValueViewModel model;
     private final TextView view;
-    private final FormatBar formatBar;
+    private final ValueMenus menus;
+    private final Parts parts;
+    private final VBox bars = new VBox();
+    private final List<ButtonBase> toolbarButtons = new ArrayList<>();
+    private final ObservableValue<LineEndings> lineEndings;
     private final Finder finder;
     private final GoToLineBar goToBar;
     private final ProblemBar problems;
     private final Subscriptions subscriptions = new Subscriptions();
 
-    /** Creates an empty, read-only pane. */
+    /**
+     * The controls that say what the value is.
+     *
+     * @param view the display mode and, if it is not UTF-8, the charset
+     */
+    public record Parts(Node format, Node view, Node validity, Node size) {}
+
+    /** Creates an empty, read-only pane for a dialog. It has a toolbar, because a dialog has no menu bar. */
     public ValuePane(String accessibleName, ValueContext context) {
-        this(accessibleName, context, new KeyCharsets());
+        this(accessibleName, context, new KeyCharsets(), Side.BOTTOM);
+        bars.getChildren().addFirst(toolbar(context));
     }
 
-    /** Creates an empty, read-only pane that reads and updates the given charsets. */
+    /** Creates an empty, read-only pane that reads and updates the given charsets. The caller places its {@link #parts} below it. */
     public ValuePane(String accessibleName, ValueContext context, KeyCharsets charsets) {
+        this(accessibleName, context, charsets, Side.TOP);
+    }
+
+    private ValuePane(String accessibleName, ValueContext context, KeyCharsets charsets, Side menuSide) {
         Texts texts = context.texts();
         model = new ValueViewModel(context, charsets);
         view = new TextView(model.buffer(), Colours.PSEUDO_CLASSES, TextNames.of(accessibleName, texts::get));
@@ -53,11 +79,16 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         finder.setEditRequest(view::requestEditing);
         view.keys().setTextLoader(model::finishLoading);
         goToBar = new GoToLineBar(view, texts);
-        formatBar = new FormatBar(model, context.choices().wrapsProperty(), texts, finder::find);
+        menus = new ValueMenus(model, texts, menuSide);
+        SizeLabel size = new SizeLabel(model, texts);
+        parts = menus.parts(size);
+        lineEndings = model.contentProperty()
+                .map(value -> value.kind() == ByteKind.TEXT ? LineEndings.of(value.text()) : LineEndings.NONE);
         problems = new ProblemBar(model, context, this::jump, view::requestFocus);
         getStyleClass().add("value-pane");
-        VBox bars = new VBox();
-        Nodes.addLazily(bars, formatBar, finder.bar(), goToBar);
+        VBox prompts = new VBox();
+        Nodes.addLazily(prompts, finder.bar(), goToBar);
+        bars.getChildren().add(prompts);
         setTop(bars);
         setCenter(view);
         mouseTransparentProperty().bind(inertProperty());
@@ -68,7 +99,8 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
                         context.choices().wrapsProperty(),
                         model.stateProperty()));
         subscriptions.add(view.wrapsProperty()::unbind);
-        subscriptions.add(formatBar::close);
+        subscriptions.add(menus::close);
+        subscriptions.add(size::close);
         subscriptions.add(problems::close);
         subscriptions.add(finder::close);
         subscriptions.add(model.stateProperty().subscribe(now -> {
@@ -77,6 +109,46 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         }));
         subscriptions.add(model.coloursProperty().subscribe(view::colour));
         view.addEventHandler(KeyEvent.KEY_PRESSED, finder::escape);
+    }
+
+    private Node toolbar(ValueContext context) {
+        Controls ui = new Controls(context.texts(), "value");
+        Button prettyPrint = ui.iconButton("prettyPrint", Icon.PRETTY_PRINT, model::prettyPrint);
+        prettyPrint.setId("pretty-print");
+        Button minify = ui.iconButton("minify", Icon.MINIFY, model::minify);
+        minify.setId("minify");
+        subscriptions.watch(formattableProperty(), isFormattable -> {
+            prettyPrint.setDisable(!isFormattable);
+            minify.setDisable(!isFormattable);
+        });
+        Button find = ui.iconButton("find", Icon.SEARCH, finder::find);
+        ToggleButton wrap = new ToggleButton("", Icon.WRAP.view());
+        wrap.setId("wrap");
+        wrap.getStyleClass().addAll(Styles.SMALL, Styles.BUTTON_ICON, Styles.FLAT, "bar-toggle");
+        wrap.setTooltip(new Tooltip(ui.text("wrap")));
+        wrap.setAccessibleText(ui.text("wrap"));
+        BooleanProperty wraps = context.choices().wrapsProperty();
+        wrap.selectedProperty().bindBidirectional(wraps);
+        subscriptions.add(() -> wrap.selectedProperty().unbindBidirectional(wraps));
+        toolbarButtons.addAll(menus.buttons());
+        toolbarButtons.addAll(List.of(prettyPrint, minify, find, wrap));
+        ShrinkingRow toolbar = new ShrinkingRow(
+                "value-toolbar",
+                parts.format(),
+                parts.view(),
+                parts.validity(),
+                parts.size(),
+                Nodes.spacer(),
+                prettyPrint,
+                minify,
+                find,
+                wrap);
+        toolbar.setOptional(List.of(minify, parts.validity(), parts.size()));
+        return toolbar;
+    }
+
+    public Parts parts() {
+        return parts;
     }
 
     /** The current value, updated as the user types. */
@@ -122,8 +194,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
 
     /** The line endings of the value; none if it is not text. */
     public ObservableValue<LineEndings> lineEndingsProperty() {
-        return model.contentProperty()
-                .map(value -> value.kind() == ByteKind.TEXT ? LineEndings.of(value.text()) : LineEndings.NONE);
+        return lineEndings;
     }
 
     /** Gives every line this ending, and starts editing if the value is only shown. */
@@ -151,9 +222,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     public void useInForm(String id) {
         view.setId(id);
         view.keys().useInForm();
-        formatBar.getChildren().stream()
-                .filter(ButtonBase.class::isInstance)
-                .forEach(button -> button.focusTraversableProperty().bind(focusWithinProperty()));
+        toolbarButtons.forEach(button -> button.focusTraversableProperty().bind(focusWithinProperty()));
     }
 
     /** Whether the typed text cannot be converted to bytes. If so, {@link #valueProperty} must not be stored. */

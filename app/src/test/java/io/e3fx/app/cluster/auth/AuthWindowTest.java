@@ -125,6 +125,7 @@ class AuthWindowTest extends KitWindow {
         driver.reveal("/other/secret");
         driver.expect("the value", () -> driver.value().equals("hidden"));
         driver.expect("the reason", () -> driver.showsPartly("No write permission for /other/secret"));
+        driver.openTtl();
         assertThat(List.of("#edit", "#delete", "#ttl-set")).noneMatch(driver::isUsable);
         for (AppCommand command : List.of(AppCommand.NEW_KEY, AppCommand.RENAME, AppCommand.DELETE, AppCommand.TTL)) {
             driver.robot().interact(() -> driver.workspace().run(command));
@@ -132,6 +133,7 @@ class AuthWindowTest extends KitWindow {
         }
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.reveal("/team/greeting");
+        driver.openTtl();
         driver.expect("its own key", () -> driver.isUsable("#edit") && driver.isUsable("#ttl-set"));
 
         driver.reveal("/other/secret");

@@ -242,13 +242,14 @@ class AvailabilityWindowTest extends KitWindow {
     }
 
     @Test
-    void detailsPaneShowsCurrentTtlDuringAConflict() {
+    void showsCurrentTtlDuringAConflict() {
         cluster.put("/app/a", "leased", cluster.grantLease(Duration.ofMinutes(10)));
         startDraft();
+        driver.openTtl();
         driver.expect("the TTL", () -> driver.isUsable("#ttl-remove"));
 
         put("/app/a", "theirs");
-        driver.expect("no TTL", () -> driver.count("#no-lease") == 1 && !driver.isUsable("#ttl-remove"));
+        driver.expect("no TTL", () -> driver.shows("No expiry") && !driver.isUsable("#ttl-remove"));
 
         cluster.delete("/app/a");
         driver.expect("no key", () -> driver.count("#ttl-set") == 0);

@@ -47,6 +47,7 @@ class LeaseWindowTest extends KitWindow {
         driver.advance(Duration.ofSeconds(1));
         driver.expect("the countdown", () -> !timeLeft().equals(first));
 
+        driver.openTtl();
         driver.click("#lease");
         driver.expect("the lease with its key", () -> leaseKeys().equals(List.of("/session/one")));
         driver.click("#leases-keep");
@@ -73,6 +74,7 @@ class LeaseWindowTest extends KitWindow {
         put("/later", "1");
         connect();
         driver.reveal("/held");
+        driver.openTtl();
         driver.click("#lease");
         List<String> buttons = List.of("#leases-grant", "#leases-keep", "#leases-revoke");
 
@@ -113,6 +115,7 @@ class LeaseWindowTest extends KitWindow {
         cluster.put("/session/one", "held", lease);
         connect();
         driver.reveal("/session/one");
+        driver.openTtl();
         driver.expect("its lease", () -> driver.isUsable("#lease"));
         driver.click("#ttl-more-60");
         driver.expect("the warning", () -> driver.showsPartly("is attached to lease"));
@@ -127,6 +130,7 @@ class LeaseWindowTest extends KitWindow {
         put("/flag", "on");
         connect();
         driver.reveal("/flag");
+        driver.openTtl();
         driver.choose(AppCommand.TTL);
         driver.enter("#ttl-dialog-time", "330");
         driver.click("#dialog-action");
@@ -155,6 +159,7 @@ class LeaseWindowTest extends KitWindow {
         put("/flag", "on");
         connect();
         driver.reveal("/flag");
+        driver.openTtl();
         driver.enter("#ttl-typed", "330");
         driver.click("#ttl-set");
         driver.expect("the TTL", () -> timeLeft().startsWith("5 min"));
@@ -162,13 +167,14 @@ class LeaseWindowTest extends KitWindow {
         driver.robot()
                 .interact(() -> driver.workspace()
                         .lookup("#ttl-remove")
-                        .layoutYProperty()
-                        .addListener((_, _, y) -> moves.add(y)));
+                        .localToSceneTransformProperty()
+                        .subscribe((before, now) ->
+                                moves.add(Math.hypot(now.getTx() - before.getTx(), now.getTy() - before.getTy()))));
 
         driver.click("#ttl-more-600");
         driver.expect("the longer TTL", () -> timeLeft().startsWith("15 min"));
 
-        assertThat(moves).isEmpty();
+        assertThat(moves).allMatch(distance -> distance.doubleValue() == 0);
         driver.expect("the same focus", () -> driver.hasFocus("#ttl-more-600"));
         driver.click("#ttl-remove");
         driver.expect("the focus in the field", () -> driver.hasFocus("#ttl-typed"));
@@ -180,9 +186,10 @@ class LeaseWindowTest extends KitWindow {
         put("/session/one", "1");
         connect();
         driver.reveal("/session/one");
+        driver.openTtl();
         driver.expect("no lease yet", () -> timeLeft().equals("No expiry"));
         cluster.put("/session/one", "held", lease);
-        driver.expect("in the details", () -> timeLeft().startsWith("2") && driver.isUsable("#ttl-more-60"));
+        driver.expect("below the value", () -> timeLeft().startsWith("2") && driver.isUsable("#ttl-more-60"));
         driver.expect("in the tree", () -> driver.count(".ttl") > 0);
         put("/session/one", "2");
         driver.expect("detached", () -> timeLeft().equals("No expiry") && driver.count(".ttl") == 0);
@@ -239,6 +246,7 @@ class LeaseWindowTest extends KitWindow {
         driver.enter("#leases-filter", "locksx");
         driver.expect("no match", () -> driver.shows("No matching leases"));
         driver.reveal("/a");
+        driver.openTtl();
         driver.click("#lease");
         assertThat(leases().getItems()).hasSize(2);
         assertThat(leaseKeys()).containsExactly("/a", "/b");
@@ -277,11 +285,11 @@ class LeaseWindowTest extends KitWindow {
                         var _ = kit.clock().call(() -> owner.leases().renew(lease));
                     }
                     driver.advance(Duration.ofMillis(500));
-                    assertThat(driver.texts()).noneMatch(text -> text.matches("[0-5] s(, renewed)?"));
+                    assertThat(driver.texts()).noneMatch(text -> text.matches("(TTL )?[0-5] s(, renewed)?"));
                 }
 
                 assertThat(driver.texts())
-                        .filteredOn(text -> text.matches("\\d+ s, renewed"))
+                        .filteredOn(text -> text.matches("(TTL )?\\d+ s, renewed"))
                         .hasSize(page.equals("keys") ? 2 : 1);
             }
         }
@@ -376,7 +384,7 @@ class LeaseWindowTest extends KitWindow {
 
         driver.reveal("/session/old");
         driver.expect("the other key", () -> driver.value().equals("held"));
-        driver.click("#ttl-typed");
+        driver.openTtl();
         driver.type(id);
         driver.press(KeyCode.ENTER);
         driver.expect("the TTL", () -> timeLeft().matches("\\d+ min.*"));
@@ -407,7 +415,8 @@ class LeaseWindowTest extends KitWindow {
                 "the TTL is extended by an hour", () -> expiringKeys().equals(List.of("/session/900", "/session/300")));
         driver.click("#search-keep");
         driver.expect("no expiry", () -> expiringKeys().equals(List.of("/session/900")));
-        driver.expect("the details show no expiry", () -> timeLeft().equals("No expiry"));
+        driver.expect("the line shows no expiry", () -> timeLeft().equals("No expiry"));
+        driver.openTtl();
         assertThat(FxExtension.onFx(() -> driver.isUsable("#ttl-more-60"))).isFalse();
     }
 
@@ -425,7 +434,7 @@ class LeaseWindowTest extends KitWindow {
         return FxExtension.onFx(() -> driver.robot()
                 .lookup("#ttl")
                 .tryQueryAs(Labeled.class)
-                .map(Labeled::getText)
+                .map(button -> button.getText().replace("TTL ", ""))
                 .orElse(""));
     }
 

@@ -290,9 +290,11 @@ class SnapshotWindowTest extends KitWindow {
 
     private void browse(String lease) throws Exception {
         driver.reveal("/app/config");
+        driver.openDetails();
         driver.expect("the history", () -> driver.value().equals("second") && driver.shows("first"));
         driver.reveal("/app/kept");
-        driver.expect("the stored TTL", () -> driver.shows("1 h (as stored)") && driver.isUsable("#lease"));
+        driver.openTtl();
+        driver.expect("the stored TTL", () -> driver.shows("TTL 1 h (as stored)") && driver.isUsable("#lease"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         assertThat(List.of(
                         "#page-cluster",

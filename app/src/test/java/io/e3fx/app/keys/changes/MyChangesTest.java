@@ -288,6 +288,7 @@ class MyChangesTest extends KitWindow {
         put("/flag", "on");
         connect();
         driver.reveal("/flag");
+        driver.openTtl();
         driver.enter("#ttl-typed", "330");
         driver.click("#ttl-set");
         driver.click("#ttl-remove");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.LayoutCheck;
 import io.e3fx.app.session.connection.ConnectionSettings;
-import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
@@ -43,16 +42,10 @@ class DetailsViewTest {
     @Start
     void start(Stage stage) {
         Texts texts = Texts.load().variant("v3");
-        TtlPane ttl = new TtlPane(
-                new TtlViewModel(keys, background, kit.clock(), () -> {}, (_, _, change) -> change.run()),
-                texts,
-                new FailureMessages(texts),
-                kit.clock(),
-                kit.clock());
         DetailsView view = new DetailsView(
                 model,
                 texts,
-                ttl,
+                _ -> {},
                 Optional.empty(),
                 ConnectionSettings.of(keys.cluster().endpoints())
                         .with(keys.api())
@@ -76,13 +69,6 @@ class DetailsViewTest {
         Label revision = robot.lookup("#modified-index").queryAs(Label.class);
         assertThat(revision.getText()).isEqualTo(Texts.number(9_876_543_210L));
         robot.interact(() -> assertThat(LayoutCheck.problemsOfAllWindows()).noneMatch(one -> one.startsWith("cut")));
-    }
-
-    @Test
-    void showsWhitespaceInKey(FxRobot robot) {
-        keys.put("/k ", "v");
-        robot.interact(() -> model.select(Optional.of(TreePath.of("/k "))));
-        assertThat(robot.lookup("#exact-key").queryAs(Label.class).getText()).isEqualTo("\"/k \"");
     }
 
     private void restoreAtRevision(long revision) {

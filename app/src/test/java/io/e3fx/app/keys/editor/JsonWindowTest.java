@@ -41,8 +41,7 @@ class JsonWindowTest extends EditorWindow {
         connect();
         focusKey(KEY);
         driver.expect(
-                "formatted",
-                () -> shownText().contains("\n    \"read\": 6\n") && driver.showsPartly("stored on one line"));
+                "formatted", () -> shownText().contains("\n    \"read\": 6\n") && driver.showsPartly("bytes, 1 line"));
         assertThat(driver.workspace().editor().draftKeys()).isEmpty();
         typeAfterTimeout("0,");
         String invalid = shownText();
@@ -115,6 +114,7 @@ class JsonWindowTest extends EditorWindow {
         String summary = "timeout.read: 6 \u2192 30; update_time: 1 \u2192 2";
         connect();
         focusKey(KEY);
+        driver.openDetails();
         driver.expect("Recent history", () -> showsIn("#recent-versions", summary));
         driver.click(".recent-version");
         driver.expect("History", () -> driver.shows("Revision 3: " + summary) && showsIn(".comparison", summary));

@@ -33,7 +33,7 @@ class RedrawWindowTest extends EditorWindow {
         Stream.of("b", "c", "d/e").forEach(name -> put("/" + name, json(name)));
         connect();
         driver.reveal("/a");
-        driver.expect("its lease", () -> driver.isUsable("#lease"));
+        driver.expect("its lease", () -> driver.showsPartly("TTL "));
         driver.robot().interact(() -> node("#key-tree").requestFocus());
     }
 
@@ -50,7 +50,7 @@ class RedrawWindowTest extends EditorWindow {
         assertThat(driver.shows("Loading\u2026")).isFalse();
         driver.advance(Duration.ofMillis(20));
         assertThat(driver.shows("Loading\u2026")).isTrue();
-        assertThat(driver.count("#value") + driver.count("#exact-key")).isZero();
+        assertThat(driver.count("#value") + driver.count(".key-line")).isZero();
         read.release();
         driver.settle();
         assertThat(shownText()).isEqualTo(json("c"));
@@ -65,7 +65,7 @@ class RedrawWindowTest extends EditorWindow {
 
         AtomicInteger added = countAddedNodes();
         driver.press(KeyCode.DOWN);
-        driver.expect("the key", () -> driver.isUsable("#lease") && driver.count("#directory-table") == 0);
+        driver.expect("the key", () -> driver.showsPartly("TTL ") && driver.count("#directory-table") == 0);
         assertThat(added).hasValueLessThanOrEqualTo(60);
 
         added = countAddedNodes();
@@ -77,6 +77,8 @@ class RedrawWindowTest extends EditorWindow {
     @Test
     void previousValueCannotBeCopiedOrChangedWhileNextKeyLoads() {
         TextView text = (TextView) node("#value");
+        driver.openTtl();
+        Button removeTtl = (Button) node("#ttl-remove");
         run(AppCommand.EDIT);
         driver.robot().interact(() -> {
             text.keys().perform(TextAction.SELECT_ALL);
@@ -92,7 +94,7 @@ class RedrawWindowTest extends EditorWindow {
         run(AppCommand.COPY_VALUE);
         driver.robot().interact(() -> {
             Stream.of(TextAction.COPY, TextAction.CUT, TextAction.PASTE).forEach(text.keys()::perform);
-            ((Button) node("#ttl-remove")).fire();
+            removeTtl.fire();
         });
         run(AppCommand.SAVE);
         assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
@@ -107,11 +109,11 @@ class RedrawWindowTest extends EditorWindow {
     }
 
     @Test
-    void hiddenDetailsDoNotPollTheLease() {
+    void hiddenLineDoesNotPollTheLease() {
         assertThat(leaseReads()).isPositive();
 
         cluster.delete("/a");
-        driver.expect("no details", () -> driver.count("#lease") == 0);
+        driver.expect("no line", () -> driver.count("#ttl") == 0);
 
         assertThat(leaseReads()).isZero();
     }

@@ -204,6 +204,7 @@ class TypingWindowTest extends EditorWindow {
     void detailsPaneHidesForDirectoryAndReturnsWithSameWidth() {
         connect();
         focusValue("old");
+        driver.openDetails();
         double tree = width("#key-tree");
         double details = width(".details");
         for (int i = 0; i < 5; i++) {

@@ -178,6 +178,7 @@ class ModifiedKeysWindowTest extends KitWindow {
         driver.type("2");
         driver.advance(Duration.ofSeconds(1));
         driver.expect("the count", () -> driver.shows("0 selected"));
+        driver.openTtl();
         driver.expect("the TTL field", () -> driver.isUsable("#ttl-typed"));
         driver.click("#delete");
         confirm();

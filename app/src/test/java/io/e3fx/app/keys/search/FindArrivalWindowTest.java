@@ -150,6 +150,7 @@ class FindArrivalWindowTest extends EditorWindow {
 
     @Test
     void toastCoversNeitherDetailsNorItsButton() {
+        driver.openDetails();
         run(AppCommand.COPY_PATH);
         driver.expect("Details beside the value", this::isDetailsUncovered);
         driver.robot().interact(() -> wiring.window().window().setWidth(680));

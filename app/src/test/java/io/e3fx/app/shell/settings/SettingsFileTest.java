@@ -239,7 +239,7 @@ class SettingsFileTest {
         Settings settings = new Settings(
                 new Settings.Preferences(Settings.Appearance.DARK, 150, Settings.Language.CHINESE, ':', true),
                 Optional.of(new Settings.Bounds(10, 20, 900, 700, true)),
-                new Settings.Dividers(0.3, 0.7, 0.6, COLUMNS, false),
+                new Settings.Dividers(0.3, 0.7, 0.6, COLUMNS, Settings.DetailsChoice.OPEN),
                 Settings.Wrapping.OFF,
                 false,
                 RecentExports.NONE
@@ -415,7 +415,7 @@ class SettingsFileTest {
                                         0.75,
                                         0.5,
                                         new ColumnWidths(Map.of(ColumnWidths.Column.NAME, 210.5)),
-                                        true),
+                                        Settings.DetailsChoice.NONE),
                                 Settings.Wrapping.OFF,
                                 true,
                                 RecentExports.NONE,

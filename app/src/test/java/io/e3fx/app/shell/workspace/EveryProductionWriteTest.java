@@ -179,6 +179,7 @@ class EveryProductionWriteTest extends KitWindow {
         driver.reveal("/t/a");
         inputs.put("#ttl-dialog-time", "1 h");
         command(AppCommand.TTL, ASKED);
+        driver.openTtl();
         control("#ttl-more-60", ASKED);
         control("#ttl-remove", ASKED);
         typeInto("#ttl-typed", "2 h");
@@ -217,8 +218,10 @@ class EveryProductionWriteTest extends KitWindow {
     /** Finds a new control that writes without a question. */
     private void pressEveryButton() {
         driver.reveal("/t/a");
+        driver.openTtl();
+        driver.openDetails();
         ToolPanes panes = (ToolPanes) driver.workspace().getCenter();
-        Set<String> pressed = new HashSet<>(Set.of("api-v2", "api-v3"));
+        Set<String> pressed = new HashSet<>(Set.of("api-v2", "api-v3", "ttl", "details-toggle"));
         for (PaletteAction page : FxExtension.onFx(panes::paletteActions)) {
             driver.robot().interact(page.run());
             driver.advance(Duration.ofSeconds(1));

@@ -118,6 +118,7 @@ class RailTest extends KitWindow {
     @Test
     void detailsPaneKeepsItsWidthWhenConnectionIsReplaced() {
         driver.reveal("/k10");
+        driver.openDetails();
         double before = FxExtension.onFx(() -> bounds(".details").getWidth());
         driver.open("access");
         driver.robot()

@@ -32,8 +32,6 @@ class WorkingSpaceWindowTest extends KitWindow {
         });
         driver.reveal("/app/key");
         driver.click("#details-toggle");
-        driver.expect("no details", () -> driver.count(".details-properties") == 0);
-        driver.click("#details-toggle");
         driver.expect("the details", () -> driver.count(".details-properties") == 1);
 
         driver.choose(EventsTool.OPEN);

@@ -2,7 +2,6 @@ package io.e3fx.app.ui.value;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
-import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
@@ -18,22 +17,22 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javafx.beans.property.BooleanProperty;
-import javafx.geometry.Pos;
-import javafx.scene.control.Button;
+import javafx.geometry.Side;
+import javafx.scene.Node;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.RadioMenuItem;
 import javafx.scene.control.SeparatorMenuItem;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.StackPane;
 
-/** The toolbar above a value: its format, its display mode and the reformatting actions. */
-final class FormatBar extends HBox implements AutoCloseable {
+/** The menus for a value's format, display mode and charset, and the mark of a valid value. */
+final class ValueMenus implements AutoCloseable {
 
     private static final List<Charset> CHARSETS = Stream.of(
                     "UTF-8",
@@ -58,47 +57,31 @@ final class FormatBar extends HBox implements AutoCloseable {
     private final MenuButton format = new MenuButton();
     private final MenuButton display = new MenuButton();
     private final MenuButton charset = new MenuButton();
-    private final Button prettyPrint;
-    private final Button minify;
     private final Label valid;
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<Offer> shown = Optional.empty();
 
-    FormatBar(ValueViewModel model, BooleanProperty wraps, Texts texts, Runnable find) {
+    ValueMenus(ValueViewModel model, Texts texts, Side side) {
         this.model = model;
         this.texts = texts;
-        getStyleClass().add("format-bar");
-        setAlignment(Pos.CENTER_LEFT);
-        menu(format, "value-format", "value.format");
-        menu(display, "value-display", "value.display");
-        menu(charset, "value-charset", "value.charset");
-        Controls ui = new Controls(texts, "value");
-        prettyPrint = ui.iconButton("prettyPrint", Icon.PRETTY_PRINT, model::prettyPrint);
-        prettyPrint.setId("pretty-print");
-        minify = ui.iconButton("minify", Icon.MINIFY, model::minify);
-        minify.setId("minify");
+        menu(format, "value-format", "value.format", side);
+        menu(display, "value-display", "value.display", side);
+        menu(charset, "value-charset", "value.charset", side);
         valid = Nodes.label(texts.get("value.valid"), "value-valid");
         valid.setGraphic(new IconView(Icon.CHECK));
-        Button search = ui.iconButton("find", Icon.SEARCH, find);
-        ToggleButton wrap = new ToggleButton("", new IconView(Icon.WRAP));
-        wrap.setId("wrap");
-        wrap.getStyleClass().addAll(Styles.SMALL, Styles.BUTTON_ICON, Styles.FLAT, "bar-toggle");
-        wrap.setTooltip(new Tooltip(texts.get("value.wrap")));
-        wrap.setAccessibleText(texts.get("value.wrap"));
-        wrap.selectedProperty().bindBidirectional(wraps);
-        subscriptions.add(() -> wrap.selectedProperty().unbindBidirectional(wraps));
-        getChildren()
-                .addAll(
-                        format,
-                        display,
-                        charset,
-                        prettyPrint,
-                        minify,
-                        Nodes.truncating(valid),
-                        Nodes.spacer(),
-                        search,
-                        wrap);
+        valid.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
+        valid.setTooltip(new Tooltip(valid.getText()));
         subscriptions.onChange(() -> show(model.stateProperty().get()), model.stateProperty(), model.contentProperty());
+    }
+
+    ValuePane.Parts parts(Node size) {
+        HBox view = new HBox();
+        Nodes.addLazily(view, display, charset);
+        return new ValuePane.Parts(format, view, new StackPane(valid), size);
+    }
+
+    List<MenuButton> buttons() {
+        return List.of(format, display, charset);
     }
 
     @Override
@@ -107,9 +90,6 @@ final class FormatBar extends HBox implements AutoCloseable {
     }
 
     private void show(ValueState now) {
-        boolean isUnsupported = !Formats.hasRules(now.format());
-        prettyPrint.setDisable(isUnsupported);
-        minify.setDisable(isUnsupported);
         // The label keeps its place, so that checking each value does not lay out the window twice.
         valid.setVisible(
                 now.check().filter(check -> check instanceof FormatCheck.Valid).isPresent());
@@ -228,14 +208,14 @@ final class FormatBar extends HBox implements AutoCloseable {
         return item;
     }
 
-    private void menu(MenuButton menu, String id, String name) {
+    private void menu(MenuButton menu, String id, String name, Side side) {
+        menu.setPopupSide(side);
         menu.setId(id);
         menu.setOnShowing(_ -> fillMenus());
         menu.setMnemonicParsing(false);
         menu.getStyleClass().addAll(Styles.SMALL, Styles.FLAT);
 
         menu.setTooltip(new Tooltip(texts.get(name)));
-        menu.setMinWidth(USE_PREF_SIZE);
         // The accessible text is the control's name followed by its current value.
         subscriptions.add(menu.textProperty()
                 .subscribe(now -> menu.setAccessibleText(

@@ -1,5 +1,7 @@
 package io.e3fx.app.page;
 
+import io.e3fx.app.ui.Lazy;
+import java.util.function.Supplier;
 import io.e3fx.app.ui.Nodes;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,7 +23,7 @@ public final class Deck {
     private final Pane bar;
     private final ToggleGroup group = new ToggleGroup();
     private final Map<String, ToggleButton> buttons = new LinkedHashMap<>();
-    private final Map<String, Node> contents = new LinkedHashMap<>();
+    private final Map<String, Lazy<Node>> contents = new LinkedHashMap<>();
     private final ReadOnlyStringWrapper shown = new ReadOnlyStringWrapper("");
 
     /** Creates a deck that adds its buttons to {@code bar} and passes the selected node to {@code show}. */
@@ -29,21 +31,21 @@ public final class Deck {
         this.bar = bar;
         group.selectedToggleProperty().subscribe(selected -> {
             if (selected != null && selected.getUserData() instanceof String id && !id.equals(shown.get())) {
-                show.accept(contents.get(id));
+                show.accept(Objects.requireNonNull(contents.get(id)).get());
                 shown.set(id);
             }
         });
     }
 
-    /** Adds a button and its node. The first node added is shown. */
-    public void add(String id, ToggleButton button, Node content) {
+    /** Adds a button and its node, which is built when it is first shown. The first node added is shown. */
+    public void add(String id, ToggleButton button, Supplier<Node> content) {
         button.setUserData(id);
         button.setMnemonicParsing(false);
         button.setToggleGroup(group);
         // A click on the selected button must not deselect it.
         button.setOnAction(_ -> button.setSelected(true));
         buttons.put(id, button);
-        contents.put(id, content);
+        contents.put(id, new Lazy<>(content));
         bar.getChildren().add(button);
         if (buttons.size() == 1) {
             button.setSelected(true);

@@ -1,5 +1,7 @@
 package io.e3fx.app.page;
 
+import io.e3fx.app.ui.Lazy;
+import java.util.function.Supplier;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
@@ -101,12 +103,12 @@ public final class Drawer extends BorderPane {
      * @param id identifies the pane for {@link #open}; the pane's button has the node ID {@code "tool-" + id}
      * @return the button's text, which the caller may update, for example with a count
      */
-    StringProperty add(String id, String title, Icon icon, Node content) {
+    StringProperty add(String id, String title, Icon icon, Supplier<Node> content) {
         ToggleButton button = new ToggleButton(title, new IconView(icon));
         button.setId("tool-" + id);
         button.setMnemonicParsing(false);
         button.getStyleClass().addAll("tool-name", "flat");
-        Pane pane = new Pane(button, content);
+        Pane pane = new Pane(button, new Lazy<>(content));
         button.setOnAction(_ -> toggle(pane));
         // A crowded status line shows only the icon.
         button.setOnMouseEntered(_ -> {
@@ -205,7 +207,7 @@ public final class Drawer extends BorderPane {
             split.setDividerPositions(divider);
             wantedHeight = (1 - divider) * split.getHeight();
         }
-        shown.getChildren().setAll(pane.content());
+        shown.getChildren().setAll(pane.content().get());
         open = Optional.of(pane);
         showButtons();
     }
@@ -218,8 +220,9 @@ public final class Drawer extends BorderPane {
     private static void focus(Pane pane) {
         // Apply CSS first. Until CSS is applied, the content of a scroll or split pane is not among its children, so
         // the search would miss it.
-        pane.content().applyCss();
-        firstFocusable(pane.content()).ifPresent(Node::requestFocus);
+        Node content = pane.content().get();
+        content.applyCss();
+        firstFocusable(content).ifPresent(Node::requestFocus);
     }
 
     static Optional<Node> firstFocusable(Node node) {
@@ -236,5 +239,5 @@ public final class Drawer extends BorderPane {
                 : Optional.empty();
     }
 
-    private record Pane(ToggleButton button, Node content) {}
+    private record Pane(ToggleButton button, Lazy<Node> content) {}
 }

@@ -1,5 +1,6 @@
 package io.e3fx.app.page;
 
+import java.util.function.Supplier;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
@@ -28,7 +29,7 @@ import javafx.scene.layout.VBox;
 /**
  * The places of a cluster's tab where a {@link Tool} can put its views: full pages in the navigation rail, sections of
  * the Cluster page, panes in the drawer of the Keys page, and the banner slot. IDs are unique across all of them.
- * Content that is not shown is not in the scene graph, so {@code getScene() == null} means hidden.
+ * Content is built when it is first shown. While it is not shown, it is not in the scene graph, so {@code getScene() == null} means hidden.
  */
 public final class ToolPanes extends BorderPane {
 
@@ -47,7 +48,8 @@ public final class ToolPanes extends BorderPane {
     private final Deck pages;
     private final Deck sections;
     private final StackPane overviewHolder = holder();
-    private List<Node> overview = List.of();
+    private final StackPane overview = holder();
+    private Optional<Supplier<Node>> unbuiltOverview = Optional.empty();
     private Optional<ToolPanes> borrower = Optional.empty();
 
     /** Creates the Keys page and, optionally, the Cluster page. */
@@ -72,9 +74,12 @@ public final class ToolPanes extends BorderPane {
             head.setCenter(content.equals(section) ? tabs : null);
             page.getChildren().setAll(content);
         });
-        addPage(KEYS, texts.get("page.keys"), Icon.KEY, drawer);
+        addPage(KEYS, texts.get("page.keys"), Icon.KEY, () -> drawer);
         if (hasClusterPage) {
-            addPage(CLUSTER, texts.get("page.cluster"), Icon.CLUSTER, section);
+            addPage(CLUSTER, texts.get("page.cluster"), Icon.CLUSTER, () -> {
+ buildOverview();
+ return section;
+});
         }
 
         pages.shown().subscribe(id -> drawer.setPageShown(id.equals(KEYS)));
@@ -89,7 +94,7 @@ public final class ToolPanes extends BorderPane {
      *
      * @return the button's text, which the caller may change
      */
-    public StringProperty add(String id, String title, Icon icon, Node content) {
+    public StringProperty add(String id, String title, Icon icon, Supplier<Node> content) {
         offer(id, title);
         return drawer.add(id, title, icon, content);
     }
@@ -100,7 +105,7 @@ public final class ToolPanes extends BorderPane {
      * @return the text of the button's badge, which the caller may set to a count, for example. The badge is hidden
      *     while the text is empty.
      */
-    public StringProperty addPage(String id, String title, Icon icon, Node content) {
+    public StringProperty addPage(String id, String title, Icon icon, Supplier<Node> content) {
         Label badge = Nodes.unshrinkable(Nodes.label("", "rail-badge"));
         Nodes.hiddenWhenEmpty(badge);
         StackPane.setAlignment(badge, Pos.TOP_RIGHT);
@@ -115,7 +120,7 @@ public final class ToolPanes extends BorderPane {
     }
 
     /** Adds a tab to the Cluster page. Its button has the node ID {@code "section-" + id}. */
-    public void addClusterSection(String id, String title, Node content) {
+    public void addClusterSection(String id, String title, Supplier<Node> content) {
         ToggleButton button = new ToggleButton(title);
         button.setId("section-" + id);
         button.getStyleClass().add("section-tab");
@@ -124,11 +129,17 @@ public final class ToolPanes extends BorderPane {
     }
 
     /** Adds the section that can be {@linkplain #lendOverview lent}, and returns the node that holds it or a borrowed one. */
-    public Node addOverview(String id, String title, Node content) {
-        overview = List.of(content);
+    public Node addOverview(String id, String title, Supplier<Node> content) {
+        unbuiltOverview = Optional.of(content);
         overviewHolder.getChildren().setAll(overview);
-        addClusterSection(id, title, overviewHolder);
+        addClusterSection(id, title, () -> overviewHolder);
         return overviewHolder;
+    }
+
+    /** The overview is the selected section from the start, so it waits for its page instead. */
+    private void buildOverview() {
+        unbuiltOverview.ifPresent(content -> overview.getChildren().add(content.get()));
+        unbuiltOverview = Optional.empty();
     }
 
     /** Whether the overview is the selected content. */
@@ -141,6 +152,7 @@ public final class ToolPanes extends BorderPane {
         if (next.equals(borrower)) {
             return;
         }
+        buildOverview();
         borrower.ifPresent(old -> old.overviewHolder.getChildren().setAll(old.overview));
         borrower = next;
         next.orElse(this).overviewHolder.getChildren().setAll(overview);

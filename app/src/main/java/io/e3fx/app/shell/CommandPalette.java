@@ -67,7 +67,6 @@ final class CommandPalette extends VBox {
         list.setPlaceholder(Nodes.label(texts.get("palette.none"), "remark"));
         list.setCellFactory(_ -> new Line());
         RowClicks.<PaletteEntry>install(list, RowClicks::item, (entry, _) -> run(entry));
-        getChildren().setAll(query, list);
         StackPane.setAlignment(this, Pos.TOP_CENTER);
         Nodes.show(this, false);
         query.textProperty().subscribe(this::filter);
@@ -127,6 +126,8 @@ final class CommandPalette extends VBox {
         query.setAccessibleText(texts.get(name));
         query.clear();
         filter("");
+        // Hidden nodes are styled too, so these join the scene only now.
+        Nodes.setChildren(this, List.of(query, list));
         Nodes.show(this, true);
         query.requestFocus();
     }

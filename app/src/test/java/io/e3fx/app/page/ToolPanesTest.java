@@ -31,7 +31,7 @@ class ToolPanesTest {
     @Start
     void start(Stage shared) {
         panes = new ToolPanes(new StackPane(), 0.55, true, Texts.load());
-        panes.add("test", "Test", Icon.INFO, content);
+        panes.add("test", "Test", Icon.INFO, () -> content);
         page = new BorderPane(panes);
         Stage stage = new Stage();
         stage.setScene(new Scene(page, 600, 600));
@@ -71,7 +71,7 @@ class ToolPanesTest {
             SplitPane.setResizableWithParent(tree, false);
             SplitPane.setResizableWithParent(details, false);
             ToolPanes fresh = new ToolPanes(keys, 0.55, true, Texts.load());
-            fresh.add("test", "Test", Icon.INFO, new StackPane());
+            fresh.add("test", "Test", Icon.INFO, StackPane::new);
             page.setCenter(fresh);
             fresh.open("test");
             page.applyCss();

@@ -180,7 +180,7 @@ class WorkspaceTest {
         ToggleButton inside = new ToggleButton("inside");
         double divider = tools.divider();
         robot.interact(() -> {
-            panes().add("test", "Test", io.e3fx.icons.Icon.INFO, inside);
+            panes().add("test", "Test", io.e3fx.icons.Icon.INFO, () -> inside);
             panes().open("test");
         });
         expect(() -> Math.abs(tools.divider() - divider) < 0.02);

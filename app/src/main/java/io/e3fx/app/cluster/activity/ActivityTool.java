@@ -1,5 +1,7 @@
 package io.e3fx.app.cluster.activity;
 
+import java.util.function.Supplier;
+import javafx.beans.property.SimpleStringProperty;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
@@ -34,14 +36,12 @@ public final class ActivityTool implements Tool {
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        StackPane holder = new StackPane();
-        StringProperty badge = panes.addPage(ID, page.text("activity.title"), Icon.LIVE, holder);
-        holder.sceneProperty().subscribe(scene -> {
-            if (scene != null && holder.getChildren().isEmpty()) {
-                Optional<Node> view = page.session().activity().map(activity -> view(activity, panes, badge));
-                holder.getChildren().add(view.orElseGet(() -> page.v3Only(ID, Icon.LIVE, commands)));
-            }
-        });
+        StringProperty badge = new SimpleStringProperty("");
+        Supplier<Node> content = () -> page.session()
+                .activity()
+                .<Node>map(activity -> view(activity, panes, badge))
+                .orElseGet(() -> page.v3Only(ID, Icon.LIVE, commands));
+        panes.addPage(ID, page.text("activity.title"), Icon.LIVE, content).bind(badge);
         commands.on(OPEN, () -> panes.open(ID));
     }
 

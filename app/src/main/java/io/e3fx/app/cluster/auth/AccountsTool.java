@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.auth;
 
+import io.e3fx.app.ui.Lazy;
 import io.e3fx.app.cluster.auth.AccountSelection.Action;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
@@ -51,7 +52,7 @@ public final class AccountsTool implements Tool {
     private final Page page;
     private final ClusterAccounts accounts;
     private final Poll<Accounts> poll;
-    private Optional<AccountsView> view = Optional.empty();
+    private final Lazy<AccountsView> view = new Lazy<>(this::createView);
 
     public static <M> Feature<M> feature() {
         return Feature.optional(
@@ -64,10 +65,13 @@ public final class AccountsTool implements Tool {
         poll = new Poll<>(page.context().background(), _ -> pollInterval(), () -> accounts::read);
     }
 
+    private AccountsView createView() {
+        return new AccountsView(page, poll, accounts.user(), this::showForm);
+    }
+
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        view = Optional.of(new AccountsView(page, poll, accounts.user(), this::showForm));
-        panes.addPage(ID, page.text("page.access"), Icon.USERS, view.get());
+        panes.addPage(ID, page.text("page.access"), Icon.USERS, view::get);
         commands.on(OPEN, () -> panes.open(ID));
         panes.onLink(Link.SignIn.class, _ -> showForm(Action.SIGN_IN, AccountSelection.initial(accounts.user())));
         page.cluster().onRecovery(poll::recover);
@@ -75,7 +79,7 @@ public final class AccountsTool implements Tool {
         List<PaletteAction> creations = Stream.of(Action.ADD_USER, Action.ADD_ROLE)
                 .map(action -> new PaletteAction(page.text("page.access"), page.text("accounts." + action), () -> {
                     panes.open(ID);
-                    poll.refresh(() -> view.orElseThrow().run(action));
+                    poll.refresh(() -> view.get().run(action));
                 }))
                 .toList();
         commands.offer(() -> page.availability().isDenied(Need.ACCOUNTS)
@@ -246,7 +250,7 @@ public final class AccountsTool implements Tool {
         } else {
             page.host()
                     .toast(page.text("accounts." + action + (applied.isUnverified() ? ".unverified" : ".done"), name));
-            poll.refresh(() -> view.orElseThrow().showCreated(action, name));
+            poll.refresh(() -> view.get().showCreated(action, name));
         }
     }
 

@@ -48,7 +48,7 @@ public final class MemberComparisonTool implements Tool {
         panes.addClusterSection(
                 ID,
                 page.text("replicas.title"),
-                new MemberComparisonView(model, page.session().access()::path, page.context()));
+                () -> new MemberComparisonView(model, page.session().access()::path, page.context()));
         panes.offerSectionWhen(ID, isOffered);
         commands.offerWhen(OPEN, isOffered);
         commands.on(OPEN, () -> {

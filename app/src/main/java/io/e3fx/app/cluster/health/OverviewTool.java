@@ -93,6 +93,26 @@ public final class OverviewTool implements Tool {
                         panes::isOverviewLent,
                         () -> panes.open(ID),
                         health::compared));
+        Node overview = panes.addOverview(ID, page.text("page.overview"), () -> view(commands, panes, membership, maintenanceTool));
+        page.scope().watch(panes.overviewShown(), members.tableShownProperty()::set);
+
+        FindingBanners banners = new FindingBanners(finding -> {
+            Node show = button(Icon.CLUSTER, "health.show", "show-health", () -> panes.open(ID));
+            return Stream.concat(remedies(finding, commands, maintenanceTool).stream(), Stream.of(show))
+                    .toList();
+        });
+        // While the overview is visible, show no health banners, because the overview lists the same findings.
+        Runnable update = () -> panes.banners()
+                .set(
+                        Banners.Source.HEALTH,
+                        banners.banners(
+                                overview.getScene() == null
+                                        ? health.bannersProperty().get()
+                                        : List.of()));
+        page.scope().onChange(update, health.bannersProperty(), overview.sceneProperty());
+    }
+
+    private Node view(CommandTable commands, ToolPanes panes, MembershipActions membership, Optional<MaintenanceTool> maintenanceTool) {
         Optional<MaintenanceView> maintenance = maintenanceTool.map(MaintenanceTool::view);
         MembersView table = new MembersView(
                 page,
@@ -115,7 +135,7 @@ public final class OverviewTool implements Tool {
             }
             return remedies(text, commands, maintenanceTool);
         });
-        OverviewView view = new OverviewView(
+        return new OverviewView(
                 health,
                 members.downtimeProperty(),
                 findings,
@@ -123,23 +143,6 @@ public final class OverviewTool implements Tool {
                 maintenance,
                 new RecentRolesView(timeline, panes, page.context().texts()),
                 page);
-        Node overview = panes.addOverview(ID, page.text("page.overview"), view);
-        page.scope().watch(panes.overviewShown(), members.tableShownProperty()::set);
-
-        FindingBanners banners = new FindingBanners(finding -> {
-            Node show = button(Icon.CLUSTER, "health.show", "show-health", () -> panes.open(ID));
-            return Stream.concat(remedies(finding, commands, maintenanceTool).stream(), Stream.of(show))
-                    .toList();
-        });
-        // While the overview is visible, show no health banners, because the overview lists the same findings.
-        Runnable update = () -> panes.banners()
-                .set(
-                        Banners.Source.HEALTH,
-                        banners.banners(
-                                overview.getScene() == null
-                                        ? health.bannersProperty().get()
-                                        : List.of()));
-        page.scope().onChange(update, health.bannersProperty(), overview.sceneProperty());
     }
 
     /**

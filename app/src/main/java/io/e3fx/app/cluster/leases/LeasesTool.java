@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.leases;
 
+import io.e3fx.app.ui.Lazy;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
@@ -37,7 +38,7 @@ public record LeasesTool(Page page) implements Tool {
                 .ifPresentOrElse(
                         leases -> add(leases, commands, panes),
                         () -> panes.addPage(
-                                ID, page.text("leases.title"), Icon.CLOCK, page.v3Only(ID, Icon.CLOCK, commands)));
+                                ID, page.text("leases.title"), Icon.CLOCK, () -> page.v3Only(ID, Icon.CLOCK, commands)));
         commands.on(OPEN, () -> panes.open(ID));
     }
 
@@ -45,15 +46,15 @@ public record LeasesTool(Page page) implements Tool {
         ConnectionSettings access = page.session().access();
         LeasesViewModel model = new LeasesViewModel(
                 leases, page.context().background(), key -> access.path(key).toString(), this::keepAliveStopped);
-        LeasesView view = new LeasesView(page, model, key -> {
+        Lazy<LeasesView> view = new Lazy<>(() -> new LeasesView(page, model, key -> {
             commands.run(AppCommand.FOCUS_TREE);
             page.cluster().keys().reveal(key);
-        });
-        StringProperty badge = panes.addPage(ID, page.text("leases.title"), Icon.CLOCK, view);
+        }));
+        StringProperty badge = panes.addPage(ID, page.text("leases.title"), Icon.CLOCK, view::get);
         badge.bind(model.keptAliveProperty().map(ids -> ids.isEmpty() ? "" : Texts.number(ids.size())));
         panes.onLink(Link.Lease.class, lease -> {
             panes.open(ID);
-            view.select(lease.id());
+            view.get().select(lease.id());
         });
         page.cluster().onRecovery(model.list().poll()::recover);
         page.scope().add(model::close);

@@ -36,7 +36,7 @@ public final class TimelineTool implements Tool {
         panes.addClusterSection(
                 ID,
                 texts.get("title"),
-                new TimelineView(
+                () -> new TimelineView(
                         model,
                         page.availability().denied(Need.MAINTAIN),
                         page.gate(),

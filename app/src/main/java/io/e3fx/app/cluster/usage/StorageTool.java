@@ -1,5 +1,6 @@
 package io.e3fx.app.cluster.usage;
 
+import java.util.function.Supplier;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
@@ -45,15 +46,9 @@ public final class StorageTool implements Tool {
     /** Adds the Storage page, whose content is built when it is first shown. */
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        StackPane holder = new StackPane();
-        holder.sceneProperty().subscribe(scene -> {
-            if (scene != null && holder.getChildren().isEmpty()) {
-                holder.getChildren()
-                        .add(source().map(source -> view(source, commands))
-                                .orElseGet(() -> page.v3Only(ID, Icon.STORAGE, commands)));
-            }
-        });
-        panes.addPage(ID, page.text("storage.title"), Icon.STORAGE, holder);
+        Supplier<Node> content = () -> source().<Node>map(source -> view(source, commands))
+                .orElseGet(() -> page.v3Only(ID, Icon.STORAGE, commands));
+        panes.addPage(ID, page.text("storage.title"), Icon.STORAGE, content);
         commands.on(OPEN, () -> panes.open(ID));
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.changes;
 
+import java.util.function.Supplier;
 import io.e3fx.app.keys.editor.DraftTransaction;
 import io.e3fx.app.keys.editor.DraftsView;
 import io.e3fx.app.keys.editor.EditorViewModel;
@@ -98,23 +99,30 @@ public final class ChangesTool implements Tool {
                 page.cluster().localCluster().isPresent());
         ChangesViewModel model = new ChangesViewModel(page, tasks, journal, texts, lines);
         model.start();
-        ChangesView list = new ChangesView(page, model, tasks, undo, texts, lines, panes::follow);
-        bindShortcuts(list, commands);
+        Supplier<Node> list = () -> {
+            ChangesView view = new ChangesView(page, model, tasks, undo, texts, lines, panes::follow);
+            bindShortcuts(view, commands);
+            return view;
+        };
         panes.add("changes", page.text("changes.title"), Icon.HISTORY, list)
                 .bind(tasks.runningCountProperty().map(count -> page.text("changes.pending", count)));
         addDrafts(commands, panes);
     }
 
-    private void addDrafts(CommandTable commands, ToolPanes panes) {
-        EditorViewModel editor = page.cluster().editor();
+    private Node draftsPane(CommandTable commands) {
         DraftsView drafts = new DraftsView(
-                editor,
+                page.cluster().editor(),
                 openTab.andThen(_ -> commands.run(AppCommand.FOCUS_EDITOR)),
                 page.context().texts(),
                 page.scope());
         BorderPane pane = new BorderPane(drafts, draftsBar(commands), null, null, null);
         pane.setMinHeight(0);
-        StringProperty title = panes.add("drafts", page.text("drafts.title"), Icon.EDIT, pane);
+        return pane;
+    }
+
+    private void addDrafts(CommandTable commands, ToolPanes panes) {
+        EditorViewModel editor = page.cluster().editor();
+        StringProperty title = panes.add("drafts", page.text("drafts.title"), Icon.EDIT, () -> draftsPane(commands));
         BooleanProperty hasDrafts = new SimpleBooleanProperty();
         panes.drawer().offerWhen("drafts", hasDrafts);
         page.scope()

@@ -121,7 +121,7 @@ public final class EventsTool implements Tool {
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        panes.add(ID, page.text("events.title"), Icon.LIVE, view);
+        panes.add(ID, page.text("events.title"), Icon.LIVE, () -> view);
         openPane = () -> {
             panes.open(ID);
             view.table().requestFocus();

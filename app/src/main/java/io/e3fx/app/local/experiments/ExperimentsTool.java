@@ -73,7 +73,7 @@ public final class ExperimentsTool implements Tool {
                 faults(commands),
                 lanes,
                 page.scope());
-        panes.addClusterSection(ID, texts.get("title"), Nodes.scrolling(view));
+        panes.addClusterSection(ID, texts.get("title"), () -> Nodes.scrolling(view));
         panes.banners().add(Banners.Source.EXPERIMENT, banner(view, () -> panes.open(ID)));
         commands.on(OPEN, () -> panes.open(ID));
         commands.offer(() -> Stream.of(Experiment.values())

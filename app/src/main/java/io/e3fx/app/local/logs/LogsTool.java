@@ -39,7 +39,7 @@ public final class LogsTool implements Tool {
         if (members.actions() instanceof LocalMembers local) {
             LogsViewModel logs = new LogsViewModel(local, page.context().background());
             page.scope().add(logs::close);
-            panes.addClusterSection(ID, page.text("logs.title"), new LogsView(page, logs, members));
+            panes.addClusterSection(ID, page.text("logs.title"), () -> new LogsView(page, logs, members));
             panes.onLink(Link.MemberLog.class, log -> {
                 panes.open(ID);
                 logs.select(Optional.of(log.member()));

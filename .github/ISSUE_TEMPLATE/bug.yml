@@ -13,7 +13,7 @@ body:
     attributes:
       label: Diagnostics
       description: >-
-        In the app, choose **Help > Copy diagnostics** and paste the text here. It has no keys, values, addresses or credentials.
+        In the app, choose **Help > Diagnostics > Copy diagnostics** and paste the text here. It has no keys, values, addresses or credentials.
         For a command, or if the app does not start, paste the output of `e3fx version` and name your system.
       render: text
     validations:

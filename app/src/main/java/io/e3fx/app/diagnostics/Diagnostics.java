@@ -28,11 +28,12 @@ import javafx.scene.Node;
 public final class Diagnostics {
 
     public static final AppCommand MANUAL = new AppCommand("manual", Icon.BOOK, AppCommand.Place.WINDOW, Needs.NOTHING);
+    public static final AppCommand WHATS_NEW = new AppCommand("whatsNew", AppCommand.Place.WINDOW, Needs.NOTHING);
     public static final AppCommand OPEN_LOG = new AppCommand("openLog", AppCommand.Place.WINDOW, Needs.NOTHING);
     public static final AppCommand COPY =
             new AppCommand("copyDiagnostics", Icon.COPY, AppCommand.Place.WINDOW, Needs.NOTHING);
 
-    private static final String MANUAL_PAGE = "app/manual/README.html";
+    private static final String MANUAL_FOLDER = "app/manual";
 
     private final AppLog log;
     private final WindowHost host;
@@ -80,18 +81,27 @@ public final class Diagnostics {
 
     /** Opens the manual in the browser, or says where it is. */
     public void openManual() {
+        openPage("README.html");
+    }
+
+    /** Opens the manual's changelog in the same way. */
+    public void openChangelog() {
+        openPage("docs/CHANGELOG.html");
+    }
+
+    private void openPage(String name) {
         context.background()
                 .run(
-                        Diagnostics::manual,
+                        () -> findPage(name),
                         page -> page.ifPresentOrElse(
                                 found -> view(found, "manual.notOpened"),
                                 () -> host.warn(texts.get("manual.missing"))));
     }
 
     /** Empty if the app runs from its classes, as in an IDE. */
-    private static Optional<Path> manual() {
+    private static Optional<Path> findPage(String name) {
         try {
-            return Optional.of(NodeRuntime.find().nodeLib().resolveSibling(MANUAL_PAGE))
+            return Optional.of(NodeRuntime.find().nodeLib().resolveSibling(MANUAL_FOLDER).resolve(name))
                     .filter(Files::exists);
         } catch (ClusterException _) {
             return Optional.empty();

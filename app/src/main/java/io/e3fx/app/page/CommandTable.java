@@ -165,7 +165,7 @@ public final class CommandTable {
         return entry(command).checked;
     }
 
-    /** Whether context menus list a command. The menu bar disables one that is not offered. */
+    /** Whether menus list a command. */
     public ReadOnlyBooleanProperty offeredProperty(AppCommand command) {
         return entry(command).offered;
     }

@@ -361,6 +361,7 @@ public final class MainWindow implements AutoCloseable {
                 .on(AppCommand.ZOOM_OUT, () -> theme.zoom(-1))
                 .on(AppCommand.ZOOM_RESET, () -> theme.zoomPercentProperty().set(Theme.DEFAULT_ZOOM_PERCENT))
                 .on(Diagnostics.MANUAL, diagnostics::openManual)
+                .on(Diagnostics.WHATS_NEW, diagnostics::openChangelog)
                 .on(Diagnostics.OPEN_LOG, diagnostics::openLog)
                 .on(Diagnostics.COPY, diagnostics::copy)
                 .on(AppCommand.ABOUT, () -> AboutDialog.show(stage, context))

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import javafx.scene.control.SeparatorMenuItem;
 import io.e3fx.app.diagnostics.Diagnostics;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.AppCommand.Place;
@@ -27,8 +28,9 @@ import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 
 /**
- * The menu bar. It lists every command with its shortcut, and disables those that the selected tab does not offer. It
- * never hides an item, because JavaFX rebuilds the whole native menu bar of macOS for each one, and leaks listeners.
+ * The menu bar. It lists the commands with their shortcuts, and hides those that the selected tab does not offer. On
+ * macOS it disables them instead, because JavaFX rebuilds the whole native menu bar for each hidden item, and leaks
+ * listeners.
  *
  * <p>On macOS, the menu bar stays active during a modal dialog, so its items are disabled here. The command tables do
  * not change, because a dialog may itself run a command.
@@ -76,8 +78,25 @@ final class MenuModel {
                         menu(
                                 "help",
                                 items(Diagnostics.MANUAL, AppCommand.PALETTE, AppCommand.SHORTCUTS),
-                                items(Diagnostics.OPEN_LOG, Diagnostics.COPY),
-                                items(AppCommand.ABOUT)));
+                                List.of(menu("support", items(Diagnostics.OPEN_LOG, Diagnostics.COPY))),
+                                items(Diagnostics.WHATS_NEW, AppCommand.ABOUT)));
+        if (!Shortcuts.IS_MAC) {
+            bar.getMenus().forEach(MenuModel::keepTidy);
+        }
+    }
+
+    private static void keepTidy(Menu menu) {
+        Runnable tidy = () -> MenuItems.hideRedundantItems(menu.getItems());
+        tidy.run();
+        commandItems(menu).forEach(item -> item.visibleProperty().subscribe((_, _) -> tidy.run()));
+    }
+
+    private static Stream<MenuItem> commandItems(MenuItem item) {
+        return switch (item) {
+            case Menu menu -> menu.getItems().stream().flatMap(MenuModel::commandItems);
+            case SeparatorMenuItem _ -> Stream.empty();
+            default -> Stream.of(item);
+        };
     }
 
     /**
@@ -287,7 +306,8 @@ final class MenuModel {
     }
 
     private MenuItem item(AppCommand command) {
-        MenuItem item = (command.needsCluster() ? page : window).permanentItem(command);
+        MenuItems factory = command.needsCluster() ? page : window;
+        MenuItem item = Shortcuts.IS_MAC ? factory.permanentItem(command) : factory.item(command);
         command.shortcut().map(Shortcuts::of).ifPresent(item::setAccelerator);
         command.shortcut().flatMap(Shortcuts::second).ifPresent(keys -> secondShortcuts.put(keys, command));
         items.put(command, item);

@@ -44,7 +44,7 @@ class EveryCommandTest extends KitWindow {
     };
 
     /** These open another program, which the test could not close. */
-    private static final AppCommand[] LEAVE_THE_APP = {Diagnostics.MANUAL, Diagnostics.OPEN_LOG};
+    private static final AppCommand[] LEAVE_THE_APP = {Diagnostics.MANUAL, Diagnostics.WHATS_NEW, Diagnostics.OPEN_LOG};
 
     private final TestCluster other = kit.cluster();
     private final List<Throwable> errors = new CopyOnWriteArrayList<>();

@@ -56,6 +56,7 @@ class ModalDialogWindowTest extends KitWindow {
                                 AppCommand.SHORTCUTS,
                                 AppCommand.ABOUT,
                                 Diagnostics.MANUAL,
+                                Diagnostics.WHATS_NEW,
                                 Diagnostics.OPEN_LOG,
                                 Diagnostics.COPY)
                         .map(driver::menuItem)

@@ -34,8 +34,9 @@ public final class LocalLog {
         Consumer<ChangeResult> line = line(describe(commands));
         return problem -> {
             var outcome = problem.isEmpty() ? ChangeResult.Outcome.APPLIED : ChangeResult.Outcome.PARTIAL;
-            line.accept(
-                    done.isEmpty() ? result(problem) : ChangeResult.of(outcome).naming(describe(done)));
+            ChangeResult result = done.isEmpty() ? result(problem) : ChangeResult.of(outcome);
+            List<ClusterCommand> named = done.isEmpty() ? commands : done;
+            line.accept(result.naming(describe(named), CommandNames.logged(named)));
         };
     }
 

@@ -322,7 +322,7 @@ final class EntryPane extends VBox {
 
     /** The row's cell may have cut it off. */
     private String subjectWithoutKeys(ChangeRow shownRow) {
-        String subject = shownRow.change().subject();
+        String subject = lineTexts.subject(shownRow.change());
         boolean isShown = items.getItems().isEmpty() && !shownRow.isRunning();
         return isShown && !subject.isEmpty() ? subject + "\n" : "";
     }

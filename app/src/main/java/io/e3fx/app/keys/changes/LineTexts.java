@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.changes;
 
+import io.e3fx.app.page.CommandTexts;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeRecord;
 import io.e3fx.app.session.changes.ChangeResult;
@@ -100,6 +101,11 @@ record LineTexts(Texts texts, char separator, boolean isLocal) {
                 && (change.keys().count() > 1 || !change.keys().namesAll());
     }
 
+    /** The stored subject is in the language of its time, so commands are worded again. */
+    String subject(ChangeRecord change) {
+        return change.commands().isEmpty() ? change.subject() : new CommandTexts(texts).of(change.commands());
+    }
+
     private String withAtMostOneKey(ChangeRecord change) {
         if (change.isKeyInSubject()) {
             return change.subject();
@@ -112,7 +118,7 @@ record LineTexts(Texts texts, char separator, boolean isLocal) {
             return change.keyCount() > 1 ? text("counted", change.keyCount(), target) : target;
         }
         boolean needsCount = change.keyCount() > (OF_SELECTED_ROWS.contains(change.kind()) ? 0 : 1);
-        return needsCount ? text("counted", change.keyCount(), change.subject()) : change.subject();
+        return needsCount ? text("counted", change.keyCount(), change.subject()) : subject(change);
     }
 
     /** The written keys include both ends of a move, and v2 directories. */

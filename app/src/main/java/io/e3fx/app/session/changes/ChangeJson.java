@@ -42,7 +42,18 @@ final class ChangeJson {
         if (change.keys().count() > 0) {
             json = json.with("keys", json(change.keys()));
         }
+        if (!change.commands().isEmpty()) {
+            json = json.with("commands", change.commands().stream().map(ChangeJson::json).toList());
+        }
         return json.withoutNulls().toString();
+    }
+
+    private static JsonObject json(LoggedCommand command) {
+        return JsonObject.EMPTY.with("action", command.action().name()).with("members", command.members());
+    }
+
+    private static LoggedCommand command(JsonObject json) {
+        return new LoggedCommand(LoggedCommand.Action.valueOf(json.text("action")), json.text("members"));
     }
 
     private static Optional<Integer> unlessZero(int count) {
@@ -87,7 +98,8 @@ final class ChangeJson {
                     count(json, "changed"),
                     new LeftKeys(count(json, "kept"), count(json, "skipped"), count(json, "failed")),
                     keys(json),
-                    json.get("cluster", String.class)));
+                    json.get("cluster", String.class),
+ json.objects("commands").stream().map(ChangeJson::command).toList()));
         } catch (IOException | IllegalArgumentException | DateTimeException _) {
             return Optional.empty();
         }

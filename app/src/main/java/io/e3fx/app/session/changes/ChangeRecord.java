@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
  * @param keyCount as in {@link ChangeResult}
  * @param keys their prefix is their directory; they list their writes only if those are few
  * @param clusterId that of the cluster which has the keys
+ * @param commands as in {@link ChangeResult}
  */
 public record ChangeRecord(
         ChangeId id,
@@ -43,7 +44,8 @@ public record ChangeRecord(
         int keyCount,
         LeftKeys left,
         WrittenKeys keys,
-        Optional<String> clusterId) {
+        Optional<String> clusterId,
+        List<LoggedCommand> commands) {
 
     static final int MAX_TEXT_LENGTH = 1000;
 
@@ -55,6 +57,7 @@ public record ChangeRecord(
     public ChangeRecord {
         user = oneLine(user);
         subject = oneLine(subject);
+        commands = List.copyOf(commands);
     }
 
     /** Describes a change before its first write, which is all that remains if the app is killed. */
@@ -72,7 +75,8 @@ public record ChangeRecord(
                 0,
                 LeftKeys.NONE,
                 WrittenKeys.NONE,
-                Optional.empty());
+                Optional.empty(),
+ List.of());
     }
 
     /** Describes a change that is sent with these settings. */
@@ -100,13 +104,14 @@ public record ChangeRecord(
                 result.keyCount(),
                 result.left(),
                 fitted(result.keys(), separator),
-                cluster);
+                cluster,
+ result.commands());
     }
 
     /** Returns this record in place of an earlier one of the same change, whose start it keeps. */
     public ChangeRecord after(ChangeRecord earlier) {
         return new ChangeRecord(
-                id, earlier.at, user, api, kind, subject, isKeyInSubject, outcome, keyCount, left, keys, clusterId);
+                id, earlier.at, user, api, kind, subject, isKeyInSubject, outcome, keyCount, left, keys, clusterId, commands);
     }
 
     /** Returns the last of each change's records, oldest change first. */

@@ -19,6 +19,7 @@ import java.util.Set;
  * @param keyCount the number of changed keys, of which a moved one counts once; 0 if they were not counted
  * @param subject what the cluster has received apart from keys; replaces the subject of the {@link ChangeIntent}
  * @param isKeyInSubject whether that subject names the only changed key
+ * @param commands what that subject says, if it lists commands for a local cluster
  */
 public record ChangeResult(
         Outcome outcome,
@@ -26,7 +27,8 @@ public record ChangeResult(
         LeftKeys left,
         WrittenKeys keys,
         Optional<String> subject,
-        boolean isKeyInSubject) {
+        boolean isKeyInSubject,
+        List<LoggedCommand> commands) {
 
     /** The names are stored, so they must not change. */
     public enum Outcome {
@@ -46,7 +48,7 @@ public record ChangeResult(
     }
 
     public static ChangeResult of(Outcome outcome, WrittenKeys keys) {
-        return new ChangeResult(outcome, keys.count(), LeftKeys.NONE, keys, Optional.empty(), false);
+        return new ChangeResult(outcome, keys.count(), LeftKeys.NONE, keys, Optional.empty(), false, List.of());
     }
 
     public static ChangeResult of(EtcdException failure) {
@@ -70,7 +72,7 @@ public record ChangeResult(
                         .contains(count.getKey()))
                 .mapToInt(Map.Entry::getValue)
                 .sum();
-        return new ChangeResult(outcome(report), keyCount, report.left(), keys, Optional.empty(), false);
+        return new ChangeResult(outcome(report), keyCount, report.left(), keys, Optional.empty(), false, List.of());
     }
 
     public static Outcome outcome(TaskReport report) {
@@ -86,7 +88,11 @@ public record ChangeResult(
 
     /** Returns this result with the names of what was changed. They never include a value or a password. */
     public ChangeResult naming(String names) {
-        return new ChangeResult(outcome, keyCount, left, keys, Optional.of(names), false);
+        return naming(names, List.of());
+    }
+
+    public ChangeResult naming(String names, List<LoggedCommand> named) {
+        return new ChangeResult(outcome, keyCount, left, keys, Optional.of(names), false, named);
     }
 
     /** Returns this result of a task with what its keys do not tell: their source, or what was meant to be changed. */
@@ -101,7 +107,7 @@ public record ChangeResult(
         }
         boolean isOnlyKey = keyCount == 1
                 && label.destination().filter(keys.named()::contains).isPresent();
-        return new ChangeResult(outcome, keyCount, left, keys, Optional.of(label.subject()), isOnlyKey);
+        return new ChangeResult(outcome, keyCount, left, keys, Optional.of(label.subject()), isOnlyKey, List.of());
     }
 
     public static ChangeResult applied(String names) {

@@ -56,7 +56,8 @@ final class Format1 {
                     Integer.parseInt(fields[5]),
                     LeftKeys.NONE,
                     subject.keys(),
-                    subject.clusterId()));
+                    subject.clusterId(),
+ List.of()));
         } catch (IllegalArgumentException | DateTimeException _) {
             return Optional.empty();
         }

@@ -1,5 +1,12 @@
 package io.e3fx.app.keys.changes;
 
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
+import io.e3fx.app.session.changes.ChangeResult;
+import io.e3fx.app.session.changes.LoggedCommand;
+import io.e3fx.app.page.CommandTexts;
+import io.e3fx.app.cluster.members.CommandNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.changes.ChangeKind;
@@ -51,8 +58,25 @@ class LineTextsTest {
                 keyCount,
                 LeftKeys.NONE,
                 keys,
-                Optional.empty());
+                Optional.empty(),
+ List.of());
 
         assertThat(texts.target(change)).isEqualTo(row);
+    }
+
+    @Test
+    void commandThatWasLoggedInEnglishIsShownInChinese() {
+        List<ClusterCommand> commands = List.of(new ClusterCommand.Kill("etcd1"));
+        ChangeResult result = ChangeResult.of(Outcome.APPLIED).naming("etcd1: Kill", CommandNames.logged(commands));
+        ChangeRecord change = ChangeRecord.begun(
+                        ChangeId.random(), Instant.EPOCH, "", ApiVersion.V3, ChangeKind.LOCAL_COMMAND, "")
+                .completed(result, Optional.empty(), '/');
+        Texts chinese = new Texts(ResourceBundle.getBundle("io.e3fx.app.messages", Locale.forLanguageTag("zh-Hans")));
+
+        assertThat(new LineTexts(chinese, '/', true).target(change)).isEqualTo("etcd1：强制终止");
+        assertThat(texts.target(change)).isEqualTo("etcd1: Kill");
+        for (LoggedCommand.Action action : LoggedCommand.Action.values()) {
+            assertThat(new CommandTexts(chinese).of(new LoggedCommand(action, ""))).containsPattern("\\p{IsHan}");
+        }
     }
 }

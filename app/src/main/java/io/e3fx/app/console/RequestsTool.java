@@ -51,7 +51,11 @@ public final class RequestsTool implements Tool {
 
     @Override
     public void addTo(CommandTable commands, ToolPanes panes) {
-        panes.add("requests", page.text("requests.title"), Icon.TERMINAL, () -> new RequestsPane(page, requests, this::run));
+        panes.add(
+                "requests",
+                page.text("requests.title"),
+                Icon.TERMINAL,
+                () -> new RequestsPane(page, requests, this::run));
         commands.on(RUN, () -> run(Optional.empty()));
     }
 

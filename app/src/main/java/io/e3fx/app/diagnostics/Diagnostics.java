@@ -101,7 +101,10 @@ public final class Diagnostics {
     /** Empty if the app runs from its classes, as in an IDE. */
     private static Optional<Path> findPage(String name) {
         try {
-            return Optional.of(NodeRuntime.find().nodeLib().resolveSibling(MANUAL_FOLDER).resolve(name))
+            return Optional.of(NodeRuntime.find()
+                            .nodeLib()
+                            .resolveSibling(MANUAL_FOLDER)
+                            .resolve(name))
                     .filter(Files::exists);
         } catch (ClusterException _) {
             return Optional.empty();

@@ -1,12 +1,12 @@
 package io.e3fx.app.page;
 
 import io.e3fx.app.ui.Lazy;
-import java.util.function.Supplier;
 import io.e3fx.app.ui.Nodes;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.scene.Node;

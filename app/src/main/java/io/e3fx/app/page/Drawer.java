@@ -1,7 +1,6 @@
 package io.e3fx.app.page;
 
 import io.e3fx.app.ui.Lazy;
-import java.util.function.Supplier;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
@@ -9,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;

@@ -1,6 +1,5 @@
 package io.e3fx.app.page;
 
-import java.util.function.Supplier;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
@@ -77,9 +77,9 @@ public final class ToolPanes extends BorderPane {
         addPage(KEYS, texts.get("page.keys"), Icon.KEY, () -> drawer);
         if (hasClusterPage) {
             addPage(CLUSTER, texts.get("page.cluster"), Icon.CLUSTER, () -> {
- buildOverview();
- return section;
-});
+                buildOverview();
+                return section;
+            });
         }
 
         pages.shown().subscribe(id -> drawer.setPageShown(id.equals(KEYS)));

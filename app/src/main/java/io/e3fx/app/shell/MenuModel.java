@@ -1,6 +1,5 @@
 package io.e3fx.app.shell;
 
-import javafx.scene.control.SeparatorMenuItem;
 import io.e3fx.app.diagnostics.Diagnostics;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.AppCommand.Place;
@@ -24,6 +23,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 

@@ -56,7 +56,6 @@ class MenuBarTest extends KitWindow {
                         .collect(Collectors.joining()))
                 .as(menu.getText())
                 .matches("x+(-x+)*");
-        System.out.println("MENU " + menu.getText() + shown.stream().map(i -> (i.isDisable() ? "!" : "") + i.getText()).toList());
         for (MenuItem item : shown) {
             if (item instanceof Menu submenu) {
                 assertTidy(submenu);

@@ -54,7 +54,7 @@ class SystemHabitsTest extends EditorWindow {
 
     /** On macOS, JavaFX rebuilds the whole native menu bar for each item that appears or disappears. */
     @Test
-    void menuBarNeverHidesAnItem() {
+    void onlyAMacNeverHidesAnItemOfTheMenuBar() {
         List<MenuItem> changed = new ArrayList<>();
         driver.robot()
                 .interact(() -> menus().flatMap(SystemHabitsTest::withDescendants)
@@ -66,8 +66,8 @@ class SystemHabitsTest extends EditorWindow {
         driver.choose(AppCommand.CLOSE_TAB);
         driver.choose(AppCommand.PREFERENCES);
 
-        assertThat(changed).isEmpty();
-        assertThat(driver.menuItems()).allMatch(MenuItem::isVisible);
+        assertThat(changed.isEmpty()).isEqualTo(Shortcuts.IS_MAC);
+        assertThat(driver.menuItems().stream().allMatch(MenuItem::isVisible)).isEqualTo(Shortcuts.IS_MAC);
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.e3fx.app.cluster.activity;
 
-import java.util.function.Supplier;
-import javafx.beans.property.SimpleStringProperty;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
@@ -12,10 +10,10 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.activity.ClusterActivity;
 import io.e3fx.icons.Icon;
-import java.util.Optional;
+import java.util.function.Supplier;
+import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.scene.Node;
-import javafx.scene.layout.StackPane;
 
 /** The Activity page. Confined to the FX thread. */
 public final class ActivityTool implements Tool {

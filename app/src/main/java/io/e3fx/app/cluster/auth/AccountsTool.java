@@ -1,6 +1,5 @@
 package io.e3fx.app.cluster.auth;
 
-import io.e3fx.app.ui.Lazy;
 import io.e3fx.app.cluster.auth.AccountSelection.Action;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
@@ -20,6 +19,7 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Impact;
+import io.e3fx.app.ui.Lazy;
 import io.e3fx.app.ui.Poll;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.client.Credentials;

@@ -44,7 +44,9 @@ public record ClientsTool(Page page, MembersViewModel members) implements Tool {
         });
         page.scope().add(poll::close);
         panes.addClusterSection(
-                ID, page.text("clients.title"), () -> new ClientsView(page, poll, id -> panes.follow(new Link.Lease(id))));
+                ID,
+                page.text("clients.title"),
+                () -> new ClientsView(page, poll, id -> panes.follow(new Link.Lease(id))));
         commands.on(OPEN, () -> panes.open(ID));
         ObservableValue<Boolean> isOffered = members.clusterProperty()
                 .map(cluster -> cluster.members().stream().noneMatch(this::isEtcd));

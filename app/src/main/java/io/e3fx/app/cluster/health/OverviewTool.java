@@ -93,7 +93,8 @@ public final class OverviewTool implements Tool {
                         panes::isOverviewLent,
                         () -> panes.open(ID),
                         health::compared));
-        Node overview = panes.addOverview(ID, page.text("page.overview"), () -> view(commands, panes, membership, maintenanceTool));
+        Node overview = panes.addOverview(
+                ID, page.text("page.overview"), () -> view(commands, panes, membership, maintenanceTool));
         page.scope().watch(panes.overviewShown(), members.tableShownProperty()::set);
 
         FindingBanners banners = new FindingBanners(finding -> {
@@ -112,7 +113,11 @@ public final class OverviewTool implements Tool {
         page.scope().onChange(update, health.bannersProperty(), overview.sceneProperty());
     }
 
-    private Node view(CommandTable commands, ToolPanes panes, MembershipActions membership, Optional<MaintenanceTool> maintenanceTool) {
+    private Node view(
+            CommandTable commands,
+            ToolPanes panes,
+            MembershipActions membership,
+            Optional<MaintenanceTool> maintenanceTool) {
         Optional<MaintenanceView> maintenance = maintenanceTool.map(MaintenanceTool::view);
         MembersView table = new MembersView(
                 page,

@@ -1,6 +1,5 @@
 package io.e3fx.app.cluster.leases;
 
-import io.e3fx.app.ui.Lazy;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Feature;
@@ -11,6 +10,7 @@ import io.e3fx.app.page.Tool;
 import io.e3fx.app.page.ToolPanes;
 import io.e3fx.app.session.ClusterLeases;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.ui.Lazy;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.lease.Lease;
@@ -38,7 +38,10 @@ public record LeasesTool(Page page) implements Tool {
                 .ifPresentOrElse(
                         leases -> add(leases, commands, panes),
                         () -> panes.addPage(
-                                ID, page.text("leases.title"), Icon.CLOCK, () -> page.v3Only(ID, Icon.CLOCK, commands)));
+                                ID,
+                                page.text("leases.title"),
+                                Icon.CLOCK,
+                                () -> page.v3Only(ID, Icon.CLOCK, commands)));
         commands.on(OPEN, () -> panes.open(ID));
     }
 

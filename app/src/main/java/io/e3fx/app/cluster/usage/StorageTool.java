@@ -1,6 +1,5 @@
 package io.e3fx.app.cluster.usage;
 
-import java.util.function.Supplier;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
@@ -19,10 +18,10 @@ import io.e3fx.launcher.usage.SnapshotUsage;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
-import javafx.scene.layout.StackPane;
 
 /** The Storage page. Confined to the FX thread. */
 public final class StorageTool implements Tool {

@@ -1,6 +1,5 @@
 package io.e3fx.app.keys.changes;
 
-import java.util.function.Supplier;
 import io.e3fx.app.keys.editor.DraftTransaction;
 import io.e3fx.app.keys.editor.DraftsView;
 import io.e3fx.app.keys.editor.EditorViewModel;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;

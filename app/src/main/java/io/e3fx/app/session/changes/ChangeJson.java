@@ -43,7 +43,8 @@ final class ChangeJson {
             json = json.with("keys", json(change.keys()));
         }
         if (!change.commands().isEmpty()) {
-            json = json.with("commands", change.commands().stream().map(ChangeJson::json).toList());
+            json = json.with(
+                    "commands", change.commands().stream().map(ChangeJson::json).toList());
         }
         return json.withoutNulls().toString();
     }
@@ -99,7 +100,7 @@ final class ChangeJson {
                     new LeftKeys(count(json, "kept"), count(json, "skipped"), count(json, "failed")),
                     keys(json),
                     json.get("cluster", String.class),
- json.objects("commands").stream().map(ChangeJson::command).toList()));
+                    json.objects("commands").stream().map(ChangeJson::command).toList()));
         } catch (IOException | IllegalArgumentException | DateTimeException _) {
             return Optional.empty();
         }

@@ -76,7 +76,7 @@ public record ChangeRecord(
                 LeftKeys.NONE,
                 WrittenKeys.NONE,
                 Optional.empty(),
- List.of());
+                List.of());
     }
 
     /** Describes a change that is sent with these settings. */
@@ -105,13 +105,25 @@ public record ChangeRecord(
                 result.left(),
                 fitted(result.keys(), separator),
                 cluster,
- result.commands());
+                result.commands());
     }
 
     /** Returns this record in place of an earlier one of the same change, whose start it keeps. */
     public ChangeRecord after(ChangeRecord earlier) {
         return new ChangeRecord(
-                id, earlier.at, user, api, kind, subject, isKeyInSubject, outcome, keyCount, left, keys, clusterId, commands);
+                id,
+                earlier.at,
+                user,
+                api,
+                kind,
+                subject,
+                isKeyInSubject,
+                outcome,
+                keyCount,
+                left,
+                keys,
+                clusterId,
+                commands);
     }
 
     /** Returns the last of each change's records, oldest change first. */

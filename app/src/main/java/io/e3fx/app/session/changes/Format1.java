@@ -57,7 +57,7 @@ final class Format1 {
                     LeftKeys.NONE,
                     subject.keys(),
                     subject.clusterId(),
- List.of()));
+                    List.of()));
         } catch (IllegalArgumentException | DateTimeException _) {
             return Optional.empty();
         }

@@ -1,17 +1,14 @@
 package io.e3fx.app.keys.changes;
 
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import io.e3fx.launcher.cluster.owner.ClusterCommand;
-import io.e3fx.app.session.changes.ChangeResult;
-import io.e3fx.app.session.changes.LoggedCommand;
-import io.e3fx.app.page.CommandTexts;
-import io.e3fx.app.cluster.members.CommandNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.cluster.members.CommandNames;
+import io.e3fx.app.page.CommandTexts;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeRecord;
+import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.changes.ChangeResult.Outcome;
+import io.e3fx.app.session.changes.LoggedCommand;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Key;
@@ -20,11 +17,14 @@ import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.KeyWrite;
 import io.e3fx.keyspace.task.LeftKeys;
 import io.e3fx.keyspace.task.WrittenKeys;
+import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -59,7 +59,7 @@ class LineTextsTest {
                 LeftKeys.NONE,
                 keys,
                 Optional.empty(),
- List.of());
+                List.of());
 
         assertThat(texts.target(change)).isEqualTo(row);
     }
@@ -76,7 +76,8 @@ class LineTextsTest {
         assertThat(new LineTexts(chinese, '/', true).target(change)).isEqualTo("etcd1：强制终止");
         assertThat(texts.target(change)).isEqualTo("etcd1: Kill");
         for (LoggedCommand.Action action : LoggedCommand.Action.values()) {
-            assertThat(new CommandTexts(chinese).of(new LoggedCommand(action, ""))).containsPattern("\\p{IsHan}");
+            assertThat(new CommandTexts(chinese).of(new LoggedCommand(action, "")))
+                    .containsPattern("\\p{IsHan}");
         }
     }
 }

@@ -64,7 +64,8 @@ class ChangeLogsTest {
         WrittenKeys keys = WrittenKeys.of(List.of(
                 new KeyWrite(Key.of("/键/a"), EventType.PUT, OptionalLong.of(5), OptionalLong.of(3)),
                 KeyWrite.of(binary, EventType.DELETE, 7)));
-        var result = new ChangeResult(Outcome.PARTIAL, 2, new LeftKeys(3, 0, 1), keys, Optional.of("a.json"), false, List.of());
+        var result = new ChangeResult(
+                Outcome.PARTIAL, 2, new LeftKeys(3, 0, 1), keys, Optional.of("a.json"), false, List.of());
         change.accept(result);
 
         assertThat(Files.readAllLines(file))
@@ -84,7 +85,8 @@ class ChangeLogsTest {
     void keepsTheCommandsOfALocalCluster() {
         var commands = List.of(new LoggedCommand(LoggedCommand.Action.KILL, "etcd1"));
 
-        begin(SHOP, begun("etcd1: Kill")).accept(ChangeResult.of(Outcome.APPLIED).naming("etcd1: Kill", commands));
+        begin(SHOP, begun("etcd1: Kill"))
+                .accept(ChangeResult.of(Outcome.APPLIED).naming("etcd1: Kill", commands));
 
         assertThat(readAfterRestart()).extracting(ChangeRecord::commands).containsExactly(commands);
     }

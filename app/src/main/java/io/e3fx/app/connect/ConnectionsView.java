@@ -2,18 +2,23 @@ package io.e3fx.app.connect;
 
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.ui.Badge;
+import io.e3fx.app.ui.BadgeLabel;
 import io.e3fx.app.ui.ClusterRow;
 import io.e3fx.app.ui.ConnectionTags;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.icons.Icon;
+import io.e3fx.text.NaturalOrder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +47,9 @@ public final class ConnectionsView extends VBox {
         /** Whether the connection's tab would be marked as production, which its addresses may decide too. */
         ObservableValue<Boolean> isProduction(Connection connection);
 
+        /** Returns what the connection's open tab knows of its cluster; empty without a tab. Sends nothing. */
+        Optional<Badge> health(Connection connection);
+
         /** Stops opening the connection. */
         void cancel(Connection connection);
 
@@ -68,6 +76,8 @@ public final class ConnectionsView extends VBox {
     private final VBox saved = new VBox();
     private final VBox recent = new VBox();
     private final Map<Connection, Button> openButtons = new LinkedHashMap<>();
+    private final Map<Connection, BadgeLabel> savedHealth = new HashMap<>();
+    private final Map<Connection, BadgeLabel> recentHealth = new HashMap<>();
 
     /**
      * Creates an empty list.
@@ -95,9 +105,10 @@ public final class ConnectionsView extends VBox {
     public void show(List<Connection> connections) {
         saved.getChildren().clear();
         openButtons.clear();
+        savedHealth.clear();
         List<Connection> sorted = new ArrayList<>(connections);
-        sorted.sort(Comparator.comparing(ConnectionsView::groupOrder)
-                .thenComparing(each -> each.name().toLowerCase(Locale.ROOT)));
+        sorted.sort(Comparator.comparing(Connection::group, NaturalOrder.IGNORING_CASE)
+                .thenComparing(Connection::name, NaturalOrder.IGNORING_CASE));
         String group = "";
         for (Connection connection : sorted) {
             if (!connection.group().equals(group)) {
@@ -106,6 +117,12 @@ public final class ConnectionsView extends VBox {
             }
             saved.getChildren().add(savedRow(connection));
         }
+    }
+
+    /** Updates the health in the rows whose connections have a tab. */
+    public void showHealth() {
+        savedHealth.forEach((connection, label) -> label.show(actions.health(connection)));
+        recentHealth.forEach((connection, label) -> label.show(actions.health(connection)));
     }
 
     /** Returns the Open button of each saved connection, in the order of the rows. */
@@ -124,11 +141,12 @@ public final class ConnectionsView extends VBox {
     public void showRecent(List<String> addresses, Consumer<String> forget) {
         recent.getChildren().setAll(Nodes.label(texts.get("recent.title"), "connection-group"));
         Nodes.show(recent, !addresses.isEmpty());
+        recentHealth.clear();
         for (String endpoints : addresses) {
             String first = ClusterRow.firstAddress(endpoints);
             String host = first.replaceFirst(":\\d+$", "");
             Connection connection = actions.newConnection(endpoints);
-            ClusterRow row = row(host, connection, openButton(host, connection));
+            ClusterRow row = row(host, connection, openButton(host, connection), recentHealth);
             row.getStyleClass().add("home-recent");
             row.setMark(Icon.HISTORY.view());
             // These rows have no name to tell them apart.
@@ -137,10 +155,6 @@ public final class ConnectionsView extends VBox {
             row.menu().getItems().add(item("recent.remove", () -> forget.accept(endpoints)));
             recent.getChildren().add(row);
         }
-    }
-
-    private static String groupOrder(Connection connection) {
-        return connection.group().toLowerCase(Locale.ROOT);
     }
 
     private String kind(Connection connection) {
@@ -152,7 +166,7 @@ public final class ConnectionsView extends VBox {
     }
 
     /** Creates a row that shows its progress and Cancel while the connection is being opened. */
-    private ClusterRow row(String name, Connection connection, Button open) {
+    private ClusterRow row(String name, Connection connection, Button open, Map<Connection, BadgeLabel> labels) {
         Label progress = Nodes.shownWhen(Nodes.label(texts.get("connect.inProgress")), actions.isOpening(connection));
         Button cancel = Nodes.button(
                 texts.get("cancel"),
@@ -163,14 +177,18 @@ public final class ConnectionsView extends VBox {
                 Styles.FLAT,
                 "cancel-opening");
         cancel.setAccessibleText(cancel.getText() + " " + name);
-        ClusterRow row = new ClusterRow(name, tags(connection), copy, texts);
+        BadgeLabel health = new BadgeLabel("home-health");
+        health.setWrapText(true);
+        health.show(actions.health(connection));
+        labels.put(connection, health);
+        ClusterRow row = new ClusterRow(name, tags(connection, health), copy, texts);
         row.coverAddress(progress);
         row.getStyleClass().add("home-entry");
         row.setButtons(List.of(open), List.of(Nodes.shownWhen(cancel, progress.visibleProperty())));
         return row;
     }
 
-    private Node tags(Connection connection) {
+    private Node tags(Connection connection, Node health) {
         ObservableValue<Boolean> isProduction = actions.isProduction(connection);
         boolean isReadOnly = connection.form().cautions().contains(WriteCaution.READ_ONLY);
         Label environment = Nodes.label(kind(connection), "connection-kind");
@@ -180,14 +198,14 @@ public final class ConnectionsView extends VBox {
         return Nodes.row(
                 "connection-tags",
                 environment,
-                new ConnectionTags(isProduction, new SimpleBooleanProperty(isReadOnly), texts));
+                new ConnectionTags(isProduction, new SimpleBooleanProperty(isReadOnly), texts), health);
     }
 
     private ClusterRow savedRow(Connection connection) {
         Button open = openButton(connection.name(), connection);
         open.setId("connection-" + connection.name());
         openButtons.put(connection, open);
-        ClusterRow row = row(connection.name(), connection, open);
+        ClusterRow row = row(connection.name(), connection, open, savedHealth);
         row.setMark(connection.colour() == Connection.Colour.NONE ? Icon.CONNECT.view() : mark(connection.colour()));
         row.setAddress(address(connection.form()), connection.form().addresses());
         row.menu()

@@ -7,6 +7,7 @@ import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.text.NaturalOrder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 public final class LocalClusters implements AutoCloseable {
 
     private static final Comparator<LocalViewModel> DEFAULT_FIRST =
-            Comparator.comparing((LocalViewModel model) -> !model.isDefault()).thenComparing(LocalViewModel::name);
+            Comparator.comparing((LocalViewModel model) -> !model.isDefault()).thenComparing(LocalViewModel::name, NaturalOrder.IGNORING_CASE);
 
     private final ClusterHome home;
     private final Function<Path, ClusterControl> controls;
@@ -182,7 +183,8 @@ public final class LocalClusters implements AutoCloseable {
         return running;
     }
 
-    private List<String> names() {
+    /** Reads the names of the existing clusters. Blocks; thread-safe. */
+    public List<String> names() {
         try {
             return home.clusters().stream().map(KnownCluster::name).toList();
         } catch (IOException _) {

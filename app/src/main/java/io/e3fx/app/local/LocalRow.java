@@ -1,6 +1,7 @@
 package io.e3fx.app.local;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.ClusterRow;
 import io.e3fx.app.ui.ConnectionTags;
@@ -95,6 +96,7 @@ public final class LocalRow extends VBox implements AutoCloseable {
             ObservableValue<Boolean> isOnlyCluster,
             Actions actions,
             Consumer<String> copy,
+            Background background,
             Texts texts) {
         this.model = model;
         this.isOnlyCluster = isOnlyCluster;
@@ -102,7 +104,9 @@ public final class LocalRow extends VBox implements AutoCloseable {
         getStyleClass().addAll("home-entry", "local-row");
         state = new ClusterStateLabel(texts);
         Node tags = new ConnectionTags(actions.isProduction(model), new SimpleBooleanProperty(), texts);
-        row = new ClusterRow(model.name(), Nodes.row("connection-tags", state, tags), _ -> copyEndpoints(copy), texts);
+        DiskSizeLabel size = new DiskSizeLabel(model, background, texts);
+        subscriptions.add(size::close);
+        row = new ClusterRow(model.name(), Nodes.row("connection-tags", state, tags, size), _ -> copyEndpoints(copy), texts);
         row.setMark(state.mark());
         start = button("start", "local.start", () -> actions.start(model));
         open = button("show", "welcome.open", () -> actions.show(model));

@@ -218,6 +218,11 @@ public interface KeyspaceSession extends AutoCloseable {
     /** Skips the pause before the next attempt to connect. Does not disturb a working connection. */
     default void retryNow() {}
 
+    /** Whether the first attempt at the members that the connection remembers has yet to end. */
+    default boolean isTryingOtherMembers() {
+        return false;
+    }
+
     @Override
     void close();
 }

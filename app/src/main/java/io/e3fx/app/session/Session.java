@@ -495,6 +495,11 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     @Override
+    public boolean isTryingOtherMembers() {
+        return watch.isTryingStandIns();
+    }
+
+    @Override
     public void retryNow() {
         List<Endpoint> current = access().endpoints();
         if (access.localId().isPresent() && Collections.disjoint(current, client.endpoints())) {

@@ -20,6 +20,7 @@ import io.e3fx.app.shell.settings.ClusterSighting;
 import io.e3fx.app.shell.settings.OpenCluster;
 import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.ssh.Tunnels;
+import io.e3fx.app.ui.Badge;
 import io.e3fx.app.ui.PromptQueue;
 import io.e3fx.app.ui.SavePrompt;
 import io.e3fx.app.ui.Subscriptions;
@@ -158,6 +159,11 @@ final class ConnectionCommands implements ConnectionsView.Actions {
                 settingsStore.pinsProperty(),
                 settingsStore.productionProperty(),
                 settingsStore.connectionsProperty());
+    }
+
+    @Override
+    public Optional<Badge> health(Connection connection) {
+        return tabs.pagesOf(connection).map(pages -> TabMark.summary(pages.shown().cluster(), context.texts()));
     }
 
     @Override

@@ -201,6 +201,7 @@ public final class MainWindow implements AutoCloseable {
             status.show();
         });
         subscriptions.add(ticking.playWhileOnScreen(root));
+        subscriptions.add(new Ticker(context.clock(), TICK, welcome::showHealth).playWhileOnScreen(welcome));
         // Notifications stop after a rollback until the page has recovered, so a minimized window recovers too.
         Ticker recovering = new Ticker(context.clock(), PollPace.HIDDEN, () -> {
             refreshLocalClusters();
@@ -213,6 +214,7 @@ public final class MainWindow implements AutoCloseable {
     /** Shows the window, reopens the previous tabs, and opens the local clusters that are running. */
     public void show() {
         stage.show();
+        welcome.focusAddress();
         subscriptions.add(edits.followSaved().and(remoteTabs.follow()));
         StoredTabs stored = new StoredTabs(tabs, requests, remoteTabs, settingsStore);
         subscriptions.add(stored.restore(connections));

@@ -115,6 +115,14 @@ final class RemoteTabs {
         return current.isPresent();
     }
 
+    /** Returns the pages of a tab that is connected with these settings, saved or not. */
+    Optional<ClusterPages> pagesOf(Connection connection) {
+        return all().stream()
+                .filter(tab -> state(tab).pending().isEmpty() && state(tab).isOf(connection))
+                .findFirst()
+                .map(RemoteTabs::pages);
+    }
+
     void select(Tab tab, Optional<ApiVersion> api) {
         tabs.select(tab, api.orElse(pages(tab).access().api()));
         tabs.focusPage();

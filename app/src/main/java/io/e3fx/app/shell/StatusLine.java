@@ -141,6 +141,8 @@ final class StatusLine {
             showState(Icon.BOOK, "status.snapshot");
         } else if (downtime.isPresent()) {
             showState(downtime.get().icon(), downtime.get().labelKey());
+        } else if (cluster.isTryingOtherMembers()) {
+            showState(Icon.STARTING, "status.connecting");
         } else {
             switch (status.state()) {
                 case CONNECTING -> showState(Icon.STARTING, "status.connecting");

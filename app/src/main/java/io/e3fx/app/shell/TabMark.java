@@ -1,10 +1,11 @@
 package io.e3fx.app.shell;
 
-import io.e3fx.app.cluster.health.HealthViewModel.Badge;
 import io.e3fx.app.cluster.members.Downtime;
 import io.e3fx.app.cluster.members.InjectedFault;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.shell.workspace.ClusterViewModel;
+import io.e3fx.app.ui.Badge;
+import io.e3fx.app.ui.BadgeLabel;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
@@ -19,13 +20,13 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 
 /**
- * The graphic of a cluster's tab. It shows the cluster's icon or colour, its title, tags and key count. During an alarm
- * or an outage, it also shows a badge, and another one while a client fault is active.
+ * The graphic of a cluster's tab. It shows the cluster's icon or colour, its title, tags and key count. While the cluster
+ * has a problem, it also shows a badge, and another one while a client fault is active.
  */
 final class TabMark extends HBox {
 
     private final Texts texts;
-    private final Label badge = Nodes.unshrinkable(Nodes.label("", "tag", "tab-problem"));
+    private final BadgeLabel badge = Nodes.unshrinkable(new BadgeLabel("tag", "tab-problem"));
     private final Label fault = Nodes.unshrinkable(Nodes.label("", "tag", "tab-fault"));
     private final Tooltip faultNames = new Tooltip();
 
@@ -35,22 +36,31 @@ final class TabMark extends HBox {
         setAlignment(Pos.CENTER_LEFT);
         Label name = Nodes.truncating(new Label(title));
         name.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
-        getChildren().setAll(icon, name, tags, total, Nodes.hiddenWhenEmpty(badge), Nodes.hiddenWhenEmpty(fault));
+        getChildren().setAll(icon, name, tags, total, badge, Nodes.hiddenWhenEmpty(fault));
         fault.setTooltip(faultNames);
     }
 
     void show(ClusterViewModel cluster) {
+        badge.show(problem(cluster, texts));
+        showClientFaults(cluster.members().faultsProperty().get());
+    }
+
+    private static Optional<Badge> problem(ClusterViewModel cluster, Texts texts) {
+        if (cluster.isStarting() || cluster.isTryingOtherMembers()) {
+            return Optional.empty();
+        }
         Banner.Tone tone = cluster.downtime()
                 .map(Downtime::tone)
                 .orElse(cluster.statusProperty().get().tone());
-        Optional<Badge> problem = outage(cluster)
-                .map(name -> new Badge(texts.get(name), tone))
-                .or(cluster.health()::badge)
-                .filter(_ -> !cluster.isStarting());
-        badge.setText(problem.map(Badge::text).orElse(""));
-        problem.ifPresent(shown -> Nodes.toggleStyleClass(badge, "degraded", shown.tone() == Banner.Tone.WARNING));
-        problem.ifPresent(shown -> Nodes.toggleStyleClass(badge, "calm", shown.tone() == Banner.Tone.INFO));
-        showClientFaults(cluster.members().faultsProperty().get());
+        return outage(cluster).map(name -> new Badge(texts.get(name), tone)).or(cluster.health()::badge);
+    }
+
+    /** Says how the cluster is, even if it has no problem. */
+    static Badge summary(ClusterViewModel cluster, Texts texts) {
+        if (cluster.statusProperty().get().isConnected()) {
+            return cluster.health().summary();
+        }
+        return problem(cluster, texts).orElseGet(() -> new Badge(texts.get("status.connecting"), Banner.Tone.INFO));
     }
 
     /** A client fault leaves the cluster healthy, so nothing else explains it outside the overview. */

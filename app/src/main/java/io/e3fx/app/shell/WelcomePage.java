@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -44,8 +45,6 @@ import javafx.scene.layout.VBox;
 /** The welcome page: start a local cluster, connect to a cluster, or reopen a known one. */
 final class WelcomePage extends ScrollPane implements AutoCloseable {
 
-    private static final String DEFAULT_ADDRESS = "http://127.0.0.1:2379";
-
     private final PageContext context;
     private final ConnectionCommands connecting;
 
@@ -53,6 +52,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     private final Consumer<String> copy;
     private final ObservableValue<Boolean> hasOneRow;
     private final BooleanProperty hasSaved = new SimpleBooleanProperty();
+    private final BooleanProperty hasRecent = new SimpleBooleanProperty();
     private final VBox localColumn = new VBox();
     private final Map<LocalViewModel, LocalRow> localRows = new HashMap<>();
     private final CustomTextField address = new AddressField(this::connectTo);
@@ -92,7 +92,14 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         subscriptions.watch(clusters.listedProperty(), this::showLocal);
         connections.hoverProperty().subscribe(_ -> holdRowsAbovePointer());
         VBox localList = new VBox(ClusterRow.heading(texts.get("localClusters.title"), newCluster), localColumn);
-        VBox column = Nodes.column("home-column", addressBar(), problem, localList, connections);
+        ObservableValue<Boolean> hasNoLocal =
+                clusters.defaultCluster().observe(cluster -> !cluster.state().exists() && cluster.isStopped());
+        ObservableValue<Boolean> isEmpty = Bindings.createBooleanBinding(
+                () -> hasOneRow.getValue() && hasNoLocal.getValue() && !hasRecent.get(), hasOneRow, hasNoLocal, hasRecent);
+        PortOffer offer = new PortOffer(isEmpty, this::acceptOffer, clusters, context);
+        subscriptions.add(offer::close);
+        // The offer comes last, so that it moves no button when it appears.
+        VBox column = Nodes.column("home-column", addressBar(), problem, localList, connections, offer);
         // Never shrink the rows, so that the page scrolls instead.
         column.setMinHeight(USE_PREF_SIZE);
         StackPane page = new StackPane(column);
@@ -100,6 +107,16 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         setContent(page);
         setFitToWidth(true);
         setFitToHeight(true);
+    }
+
+    /** Lets the user type an address at once. */
+    void focusAddress() {
+        address.requestFocus();
+    }
+
+    /** Updates the health of the connections that have a tab. */
+    void showHealth() {
+        connections.showHealth();
     }
 
     /** Returns an action for each local cluster and saved connection. */
@@ -142,7 +159,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         });
         for (LocalViewModel cluster : listed) {
             if (!localRows.containsKey(cluster)) {
-                LocalRow row = new LocalRow(cluster, hasOneRow, local, copy, context.texts());
+                LocalRow row = new LocalRow(cluster, hasOneRow, local, copy, context.background(), context.texts());
                 // A failure makes the row taller.
                 row.heightProperty().subscribe((_, _) -> {
                     if (cluster.failureProperty().get().isPresent()) {
@@ -171,6 +188,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
 
     /** Shows the recent addresses, most recent first. */
     void showRecent(List<String> addresses, Consumer<String> forget) {
+        hasRecent.set(!addresses.isEmpty());
         connections.showRecent(addresses, forget);
     }
 
@@ -186,7 +204,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         address.setLeft(new IconView(Icon.LINK));
         address.setPromptText(texts.get("welcome.address"));
         address.setAccessibleText(address.getPromptText());
-        address.setTooltip(new Tooltip(texts.get("welcome.address.tip", DEFAULT_ADDRESS)));
+        address.setTooltip(new Tooltip(texts.get("welcome.address.tip", PortOffer.ADDRESS)));
         address.setOnAction(_ -> connect());
         Button options = Nodes.button(
                 texts.get("connect.options"), () -> connecting.showOptions(address.getText()), Styles.FLAT);
@@ -211,8 +229,13 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
                 "home-address-bar", Nodes.grow(address), connect, Nodes.unshrinkable(new StackPane(options, cancel)));
     }
 
+    private void acceptOffer() {
+        address.setText(PortOffer.ADDRESS);
+        connect();
+    }
+
     private void connect() {
-        connectTo(address.getText().isBlank() ? DEFAULT_ADDRESS : address.getText());
+        connectTo(address.getText().isBlank() ? PortOffer.ADDRESS : address.getText());
     }
 
     private void connectTo(String text) {

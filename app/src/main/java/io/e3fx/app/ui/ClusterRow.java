@@ -9,10 +9,12 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseButton;
+import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 
@@ -47,8 +49,9 @@ public final class ClusterRow extends HBox {
         address.setWrapText(true);
         addressColumn = new StackPane(Nodes.row("home-endpoints", address));
         addressColumn.setAlignment(Pos.CENTER_LEFT);
+        Label title = Nodes.paragraph(name);
         ClusterColumns columns = new ClusterColumns(
-                Nodes.row("home-name", Nodes.paragraph(name)), Nodes.row("home-state", state), addressColumn);
+                Nodes.row("home-name", title), Nodes.row("home-state", state), addressColumn);
         description = Nodes.grow(Nodes.row("home-description", mark, Nodes.grow(columns)));
         menu = menuButton(
                 texts.get("connection.more", name),
@@ -59,15 +62,23 @@ public final class ClusterRow extends HBox {
                 menu.show();
             }
         });
-        description.setOnMouseClicked(click -> {
-            if (click.getButton() == MouseButton.PRIMARY && click.getClickCount() == 2) {
-                main.getChildren().stream()
-                        .filter(Node::isVisible)
-                        .findFirst()
-                        .map(Button.class::cast)
-                        .ifPresent(Button::fire);
-            }
-        });
+        title.setOnMouseClicked(click -> openOn(click, 1));
+        description.setOnMouseClicked(click -> openOn(click, 2));
+    }
+
+    private void openOn(MouseEvent click, int clickCount) {
+        click.consume();
+        if (click.isPopupTrigger() || click.isControlDown()) {
+            // On macOS, such a click opens the row's menu.
+            return;
+        }
+        if (click.getButton() == MouseButton.PRIMARY && click.getClickCount() == clickCount) {
+            main.getChildren().stream()
+                    .filter(Node::isVisible)
+                    .findFirst()
+                    .map(Button.class::cast)
+                    .ifPresent(Button::fire);
+        }
     }
 
     /** Creates the heading of a list of rows, with its controls on the right. */

@@ -2,6 +2,7 @@ package io.e3fx.app.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.ConnectionScreen;
 import io.e3fx.app.EditorWindow;
 import io.e3fx.app.keys.changes.ChangesTool;
 import io.e3fx.app.page.AppCommand;
@@ -24,6 +25,8 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A tab follows its saved connection. */
 class EditedConnectionWindowTest extends EditorWindow {
@@ -137,6 +140,34 @@ class EditedConnectionWindowTest extends EditorWindow {
         driver.click("#dialog-action");
         driver.expect("the draft", () -> shownText().equals("hello12"));
         assertThat(titles()).containsExactly("Home", "orders");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"#connection-save, false", "#dialog-action, false", "#connection-save, true", "#dialog-action, true"})
+    void addressOfAnotherTabLeavesThatTabItsUndoHistory(String button, boolean isSameCluster) {
+        append("1");
+        driver.press(KeyCode.SHORTCUT, KeyCode.S);
+        TestCluster other = isSameCluster ? cluster : kit.cluster();
+        String address = other.url().replace("127.0.0.1", "localhost");
+        other.put("/motd", "other");
+        select(0);
+        driver.enter("#address", address);
+        driver.press(KeyCode.ENTER);
+        driver.requireLive(ApiVersion.V3);
+        append("2");
+        driver.press(KeyCode.SHORTCUT, KeyCode.S);
+        assertThat(other.value("/motd")).contains("other2");
+
+        select(0);
+        new ConnectionScreen(driver.robot(), wiring.window().window()).chooseInRow("orders", "Edit\u2026");
+        driver.enter(".connect-dialog #address", address);
+        driver.click(button);
+
+        driver.expect("a message if the history ends", () -> driver.showsToast("undo history was cleared") != isSameCluster);
+        assertThat(titles()).hasSize(3);
+        select(2);
+        run(ChangesTool.UNDO);
+        driver.expect("the other tab's undo", () -> other.value("/motd").orElseThrow().equals("other"));
     }
 
     @Test

@@ -3,16 +3,23 @@ package io.e3fx.app.connect;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.ConnectionScreen;
 import io.e3fx.app.KitWindow;
 import io.e3fx.app.LayoutCheck;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.testkit.Hold;
+import io.e3fx.testkit.MemberFlags;
 import io.e3fx.testkit.TestCluster;
+import io.e3fx.testkit.TestMember;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
@@ -41,6 +48,76 @@ class HomeConnectionsTest extends KitWindow {
         driver.expect("staging", () -> driver.isInTree("/staging"));
         find("orders");
         driver.expect("production", () -> driver.isInTree("/production"));
+    }
+
+    @Test
+    void sortsNumbersInNamesAndGroupsByValue() throws Throwable {
+        startWith(Stream.of("team10:", "Team3:", "team2:", "b:eu10", "a:eu10", "c:eu9")
+                .map(each -> "{'name':'%s','group':'%s','addresses':'127.0.0.1:1'}"
+                        .formatted((Object[]) each.split(":", -1)))
+                .collect(joining(",")));
+
+        assertThat(driver.texts()).containsSubsequence("team2", "Team3", "team10", "eu9", "c", "eu10", "a", "b");
+    }
+
+    @Test
+    void clickOnTheNameOpensTheConnection() throws Throwable {
+        startWith(orders("'kind':'test'"));
+
+        driver.click("orders");
+
+        driver.requireLive(ApiVersion.V3);
+    }
+
+    @Test
+    void emptyHomeOffersTheDefaultPortAndSendsNothingBeforeTheClick() throws Throwable {
+        assertThat(driver.isUsable("#connect-to-port")).isFalse();
+        restart(() -> cluster.members().getFirst().listenAt(Endpoint.parse("http://127.0.0.1:2379")));
+        driver.advance(Duration.ofSeconds(30));
+        assertThat(cluster.traffic().takeRequests()).isEmpty();
+
+        driver.click("Connect to 127.0.0.1:2379");
+        driver.requireLive(ApiVersion.V3);
+
+        driver.click("Home");
+        driver.expect("the recent address, with its health", () -> driver.showsPartly("Healthy"));
+        assertThat(driver.isUsable("#connect-to-port")).isFalse();
+    }
+
+    @Test
+    void rowHasTheHealthOfItsTabAndContactsNothingWithoutOne() throws Throwable {
+        cluster = kit.cluster(3, MemberFlags.DEFAULT.withoutV2().withQuotaBytes(1_000_000));
+        put("/half", "x".repeat(505_000));
+        startWith(orders("'kind':'test'"));
+        driver.click("#connection-orders");
+        driver.requireLive(ApiVersion.V3);
+        driver.click("Home");
+        expectHealth("Healthy \u00b7 50% full", "");
+
+        put("/more", "x".repeat(370_000));
+        expectHealth("87% full", "87% full");
+        assertThat(cutTexts(driver.robot().lookup(".welcome").query(), 680)).isEmpty();
+
+        cluster.members().getLast().isolate();
+        expectHealth("Member isolated \u00b7 87% full", "Member isolated");
+
+        cluster.members().forEach(TestMember::kill);
+        expectHealth("Disconnected", "Disconnected");
+
+        ConnectionScreen main = new ConnectionScreen(driver.robot(), wiring.window().window());
+        main.close(main.tabs().getFirst());
+        cluster.members().forEach(TestMember::start);
+        driver.settle();
+        var _ = cluster.traffic().takeRequests();
+        expectHealth("", "");
+        assertThat(cluster.traffic().takeRequests()).isEmpty();
+    }
+
+    private void expectHealth(String ofRow, String ofTab) {
+        driver.advance(Duration.ofSeconds(45));
+        assertThat(Stream.of(".home-health", ".tab-problem")
+                        .map(query -> driver.usable(query).map(label -> ((Labeled) label).getText()).orElse("")))
+                .containsExactly(ofRow, ofTab);
     }
 
     @Test
@@ -166,7 +243,7 @@ class HomeConnectionsTest extends KitWindow {
             page.getScene().getWindow().setHeight(768);
         });
         driver.expect("the new width", () -> page.getLayoutBounds().getWidth() == width);
-        return FxExtension.onFx(() -> page.lookupAll(".home-name > .label, .home-address").stream()
+        return FxExtension.onFx(() -> page.lookupAll(".home-name > .label, .home-address, .home-health").stream()
                 .flatMap(text -> LayoutCheck.cut((Labeled) text).stream())
                 .toList());
     }

@@ -45,6 +45,26 @@ class RememberedMembersTest extends KitWindow {
         driver.requireLive(api.other());
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, V3", "false, V3", "true, V2"})
+    void reportsNoOutageWhileItTriesTheOtherMembers(boolean isFrozen, ApiVersion api) throws Throwable {
+        put("/limit", "10");
+        if (api == ApiVersion.V2) {
+            cluster.delete("/limit");
+            cluster.putV2("/limit", "10");
+        }
+        connect("shop", api, () -> {});
+        cluster.traffic().setRoundTrip(Duration.ofMillis(150));
+
+        restart(isFrozen ? entered::freeze : entered::kill);
+
+        for (int step = 0; step < 300 && !driver.shows("Live"); step++) {
+            assertThat(driver.texts()).doesNotContain("Cannot reach shop", "Disconnected");
+            driver.advance(Duration.ofMillis(100));
+        }
+        driver.requireLive(api);
+    }
+
     @Test
     void tabConnectsWhenARememberedMemberReturns() throws Throwable {
         put("/limit", "10");

@@ -97,6 +97,34 @@ class HomeClustersTest extends KitWindow {
     }
 
     @Test
+    void sortsNumbersInNamesByValue() throws Exception {
+        create("team10");
+        create("team2");
+
+        assertThat(names()).containsExactly("default", "team2", "team10");
+    }
+
+    @Test
+    void measuresTheFolderRarelyAndOnlyWhileHomeIsShown() throws Exception {
+        Path data = create("demo").setupFile().resolveSibling("data");
+        assertThat(names()).containsExactly("default", "demo");
+        Labeled size = (Labeled) driver.usable(".home-size").orElseThrow();
+
+        Files.write(data, new byte[3 << 20]);
+        driver.advance(Duration.ofSeconds(10));
+        assertThat(size.getText()).doesNotContain("MiB");
+        driver.advance(Duration.ofSeconds(30));
+        assertThat(size.getText()).isEqualTo("3.0 MiB on disk");
+
+        connect();
+        Files.write(data, new byte[5 << 20]);
+        driver.advance(Duration.ofMinutes(2));
+        assertThat(size.getText()).isEqualTo("3.0 MiB on disk");
+        driver.click("Home");
+        driver.expect("the new size", () -> driver.shows("5.0 MiB on disk"));
+    }
+
+    @Test
     void newClusterMovesNeitherTheOrderNorTheFocus() throws Exception {
         create("shop");
         assertThat(names()).hasSize(2);

@@ -316,7 +316,9 @@ class LocalFaultsTest extends KitWindow {
         control.execute(fault);
         driver.advance(Duration.ofSeconds(5));
         driver.expect(finding, () -> driver.shows(finding) && !driver.showsPartly("network"));
-        assertThat(driver.count(".tab-problem.degraded")).isEqualTo(fault instanceof ClusterCommand.Pause ? 1 : 0);
+        boolean isMarked = fault instanceof ClusterCommand.Pause || fault instanceof ClusterCommand.Isolate;
+        assertThat(driver.count(".tab-problem.warning")).isEqualTo(isMarked ? 1 : 0);
+        assertThat(driver.shows("Member isolated")).isEqualTo(fault instanceof ClusterCommand.Isolate);
         driver.click(command.equals("HEAL") ? "#heal-m2" : "#members-" + command + "-m2");
         driver.advance(Duration.ofSeconds(5));
         driver.expect("recovered", () -> !driver.shows(finding) && driver.count(".member-chip.follower") == 2);

@@ -57,9 +57,9 @@ class LocalRowTest implements LocalRow.Actions {
 
     @Start
     void start(Stage stage) {
-        model = new LocalViewModel(
-                control, new ClusterTexts(Texts.load()), new Background(executor, FxExtension.mailbox(kit.clock())));
-        row = new LocalRow(model, new SimpleBooleanProperty(true), this, copied::add, Texts.load());
+        Background background = new Background(executor, FxExtension.mailbox(kit.clock()));
+        model = new LocalViewModel(control, new ClusterTexts(Texts.load()), background);
+        row = new LocalRow(model, new SimpleBooleanProperty(true), this, copied::add, background, Texts.load());
         Scene scene = new Scene(row, 680, 360);
         new Theme(Settings.Appearance.LIGHT).applyTo(scene);
         stage.setScene(scene);

@@ -10,6 +10,7 @@ import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;
 import io.e3fx.app.session.connection.AddressMap;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.ui.Badge;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
@@ -264,7 +265,7 @@ class IdleWindowTest extends KitWindow {
 
     private Optional<String> badge() {
         return FxExtension.onFx(
-                () -> driver.workspace().cluster().health().badge().map(HealthViewModel.Badge::text));
+                () -> driver.workspace().cluster().health().badge().map(Badge::text));
     }
 
     private void seconds(int count) {

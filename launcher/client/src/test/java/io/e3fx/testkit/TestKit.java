@@ -134,6 +134,11 @@ public final class TestKit implements AutoCloseable {
             return new KitChannel(TestKit.this, isIntercepted);
         }
 
+        @Override
+        public boolean hasLocalListener(int port) {
+            return listeningAt(Endpoint.parse("http://127.0.0.1:" + port)).isPresent();
+        }
+
         /**
          * Simulates a connection attempt, which fails unless a member is listening at the endpoint. Returns an
          * unconnected dummy socket.

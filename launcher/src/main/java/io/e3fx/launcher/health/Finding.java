@@ -37,11 +37,15 @@ public sealed interface Finding {
                         });
     }
 
+    /** Whether this finding reports a member that runs, but is cut off from the leader. */
+    default boolean isIsolated() {
+        return this instanceof Isolated
+                || (this instanceof Impaired impaired && impaired.cause() == KnownCause.ISOLATED);
+    }
+
     /** Whether this finding disproves the check. */
     default boolean fails(HealthCheck check) {
-        boolean lacksLeader = this instanceof NoQuorum
-                || this instanceof Isolated
-                || (this instanceof Impaired impaired && impaired.cause() == KnownCause.ISOLATED);
+        boolean lacksLeader = this instanceof NoQuorum || isIsolated();
         return switch (check) {
             case CLUSTER -> this instanceof DifferentClusters || this instanceof Replaced;
             case LEADER -> lacksLeader || this instanceof SeveralLeaders;
@@ -94,7 +98,11 @@ public sealed interface Finding {
 
     /** The fullest database is close to its quota. */
     record NearQuota(String member, long bytes, long bytesInUse, long quotaBytes, Severity severity)
-            implements Finding {}
+            implements Finding {
+        public long percent() {
+            return MemberQuotas.percent(bytes, quotaBytes);
+        }
+    }
 
     /** Less than half of these members' databases is in use. */
     record Fragmented(List<String> members) implements Finding {}

@@ -54,7 +54,7 @@ public record FindingText(String cause, Finding finding, String title, String re
                 words.of(
                         "nearQuota",
                         full.member(),
-                        100 * full.bytes() / full.quotaBytes(),
+                        full.percent(),
                         Sizes.text(full.bytes()),
                         Sizes.text(full.quotaBytes()),
                         Sizes.text(full.bytesInUse()));

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 
 /** The rules about etcd's space quotas that findings, remedies and maintenance share. Pure. */
 public final class MemberQuotas {
@@ -50,6 +51,23 @@ public final class MemberQuotas {
 
     static String flag(long quotaBytes) {
         return "--quota-backend-bytes=" + (quotaBytes == Long.MAX_VALUE ? -1 : quotaBytes);
+    }
+
+    /** Returns how much of its quota the fullest database uses; empty unless a size and a limit are known. */
+    public static OptionalLong highestPercent(
+            List<ObservedMember> members, Function<ObservedMember, Optional<MemberFacts>> facts) {
+        LongStream.Builder percents = LongStream.builder();
+        for (ObservedMember member : members) {
+            long quota = facts.apply(member).orElse(MemberFacts.NONE).quotaBytes().orElse(Long.MAX_VALUE);
+            if (quota != Long.MAX_VALUE) {
+                member.dbSizeBytes().ifPresent(bytes -> percents.add(percent(bytes, quota)));
+            }
+        }
+        return percents.build().max();
+    }
+
+    static long percent(long bytes, long quotaBytes) {
+        return 100 * bytes / quotaBytes;
     }
 
     /** Whether the quota of each member that reports its size is known, and none {@linkplain #isFull is full}. */

@@ -1,13 +1,19 @@
 package io.e3fx.os;
 
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ProtocolFamily;
 import java.net.Proxy;
 import java.net.Socket;
+import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Creates the client sockets of all modules, except those that lead through the user's tunnel. */
 public final class Sockets {
@@ -48,6 +54,38 @@ public final class Sockets {
             socket.connect(address, timeoutMillis);
             return true;
         } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /**
+     * Whether a program listens on the port of 127.0.0.1. That program notices nothing, because this only binds the
+     * port for an instant. It does not listen either, so no firewall asks the user.
+     */
+    public static boolean hasListener(int port) {
+        if (isBound("127.0.0.1", port)) {
+            return true;
+        }
+        if (OperatingSystem.current() == OperatingSystem.LINUX) {
+            // Linux has counted the listeners on all interfaces too. macOS and Windows count only the same address.
+            return false;
+        }
+        return isBound("0.0.0.0", port) || isBound("::", port);
+    }
+
+    private static boolean isBound(String address, int port) {
+        InetAddress ip = InetAddress.ofLiteral(address);
+        ProtocolFamily family = ip instanceof Inet4Address ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6;
+        // A server's channel would listen.
+        try (SocketChannel channel = SocketChannel.open(family)) {
+            // Closed connections must not count. On Windows they never do, and the option could take the port away.
+            channel.setOption(StandardSocketOptions.SO_REUSEADDR, !OperatingSystem.current().isWindows());
+            channel.bind(new InetSocketAddress(ip, port));
+            return false;
+        } catch (IOException failure) {
+            return SystemError.of(SystemError.Step.BIND, failure).equals(Optional.of(SystemError.ADDRESS_IN_USE));
+        } catch (UnsupportedOperationException _) {
+            // The system has no IPv6.
             return false;
         }
     }

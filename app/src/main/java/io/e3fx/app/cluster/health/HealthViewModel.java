@@ -5,6 +5,7 @@ import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.requests.LoggedRequest;
+import io.e3fx.app.ui.Badge;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException.Reason;
@@ -29,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -38,8 +40,6 @@ import javafx.beans.value.ObservableValue;
 
 /** Derives the health verdict from each poll of the members. Sends no requests. Confined to the FX thread. */
 public final class HealthViewModel {
-    /** A short description of a problem, shown on the cluster's tab. */
-    public record Badge(String text, Banner.Tone tone) {}
 
     private final KeyspaceSession session;
     private final MemberActions actions;
@@ -52,6 +52,7 @@ public final class HealthViewModel {
     private final ReadOnlyObjectWrapper<Optional<Instant>> committedAt = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final BooleanProperty isBelowQuota = new SimpleBooleanProperty();
     private Optional<Badge> badge = Optional.empty();
+    private OptionalLong usedPercent = OptionalLong.empty();
     private HealthHistory history = HealthHistory.EMPTY;
 
     /** The members that are known to be local, and so restart only when the user asks for it. */
@@ -116,12 +117,41 @@ public final class HealthViewModel {
         return banners.get().stream().findFirst().map(FindingText::title);
     }
 
-    /** The most severe alarm or outage, short enough for a tab. */
+    /** The most severe alarm, outage or lack of space, short enough for a tab. */
     public Optional<Badge> badge() {
         return badge;
     }
 
+    /** The {@link #badge} or else the verdict, and how much of its quota the fullest database uses. */
+    public Badge summary() {
+        Badge health = badge.orElseGet(this::level);
+        if (usedPercent.isEmpty()) {
+            return health;
+        }
+        String usage = texts.get("badge.full", usedPercent.getAsLong());
+        if (usage.equals(health.text())) {
+            return health;
+        }
+        return new Badge(health.text() + " \u00b7 " + usage, health.tone());
+    }
+
+    private Badge level() {
+        Verdict.Level level = verdict.get().level();
+        Banner.Tone tone = switch (level) {
+            case HEALTHY, INCOMPLETE -> Banner.Tone.INFO;
+            case DEGRADED -> Banner.Tone.WARNING;
+            case UNHEALTHY, UNREACHABLE -> Banner.Tone.DANGER;
+        };
+        return new Badge(texts.get("health.level." + level), tone);
+    }
+
     private Optional<String> badgeOf(Finding finding) {
+        if (finding instanceof Finding.NearQuota full) {
+            return Optional.of(texts.get("badge.full", full.percent()));
+        }
+        if (finding.isIsolated()) {
+            return Optional.of(texts.get("badge.isolated"));
+        }
         if (finding instanceof Finding.AlarmActive alarm) {
             return Optional.of(alarm.kind().name());
         }
@@ -207,7 +237,10 @@ public final class HealthViewModel {
         List<Finding> found = isStopped || status.isDifferentCluster()
                 ? List.of()
                 : verdict.get().findings();
+        usedPercent = MemberQuotas.highestPercent(cluster.members(), session::facts);
         badge = found.stream()
+                // Among equally severe findings, that of a member is the news.
+                .sorted(Comparator.comparing(Finding.NearQuota.class::isInstance))
                 .flatMap(finding -> badgeOf(finding).map(text -> new Badge(text, tone(finding))).stream())
                 .max(Comparator.comparing(Badge::tone));
         boolean isStale = status.state() == ConnectionStatus.State.STALE;

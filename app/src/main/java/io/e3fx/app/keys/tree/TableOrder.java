@@ -3,6 +3,7 @@ package io.e3fx.app.keys.tree;
 import io.e3fx.app.format.JsonEscapes;
 import io.e3fx.app.format.JsonNode;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.text.NaturalOrder;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,7 +39,7 @@ public record TableOrder(By by, boolean isDescending) {
         static Cell of(JsonNode field) {
             String text = field.text();
             boolean isNumber =
-                    !field.isString() && text.length() <= MAX_DIGITS && (text.startsWith("-") || isDigit(text, 0));
+                    !field.isString() && text.length() <= MAX_DIGITS && (text.startsWith("-") || NaturalOrder.isDigit(text, 0));
             try {
                 return new Cell(
                         TreeEntry.valuePreview(field.isString() ? text : JsonEscapes.readable(text)),
@@ -55,7 +56,7 @@ public record TableOrder(By by, boolean isDescending) {
                 return number.get().compareTo(other.number.get());
             }
             return number.isPresent() == other.number.isPresent()
-                    ? compareNaturally(text, other.text)
+                    ? NaturalOrder.compare(text, other.text)
                     : Boolean.compare(number.isEmpty(), other.number.isEmpty());
         }
     }
@@ -86,52 +87,10 @@ public record TableOrder(By by, boolean isDescending) {
         }
         int order = one.cell.isPresent() ? one.cell.get().compareTo(other.cell.orElseThrow()) : 0;
         if (order == 0 && by != Property.NAME) {
-            return compareNaturally(one.name, other.name);
+            return NaturalOrder.compare(one.name, other.name);
         }
-        order = order == 0 ? compareNaturally(one.name, other.name) : order;
+        order = order == 0 ? NaturalOrder.compare(one.name, other.name) : order;
         return isDescending ? -order : order;
-    }
-
-    /** Compares runs of digits by their value, so that 2 comes before 10. */
-    static int compareNaturally(String one, String other) {
-        int i = 0;
-        int j = 0;
-        while (i < one.length() && j < other.length()) {
-            if (!isDigit(one, i) || !isDigit(other, j)) {
-                if (one.charAt(i) != other.charAt(j)) {
-                    return Character.compare(one.charAt(i), other.charAt(j));
-                }
-                i++;
-                j++;
-                continue;
-            }
-            i = skipZeros(one, i);
-            j = skipZeros(other, j);
-            int order = 0;
-            for (; isDigit(one, i) && isDigit(other, j); i++, j++) {
-                order = order == 0 ? Character.compare(one.charAt(i), other.charAt(j)) : order;
-            }
-            if (isDigit(one, i) || isDigit(other, j)) {
-                return isDigit(one, i) ? 1 : -1;
-            }
-            if (order != 0) {
-                return order;
-            }
-        }
-        int rest = Integer.compare(one.length() - i, other.length() - j);
-        return rest != 0 ? rest : one.compareTo(other);
-    }
-
-    private static int skipZeros(String text, int from) {
-        int at = from;
-        while (text.charAt(at) == '0' && isDigit(text, at + 1)) {
-            at++;
-        }
-        return at;
-    }
-
-    private static boolean isDigit(String text, int index) {
-        return index < text.length() && text.charAt(index) >= '0' && text.charAt(index) <= '9';
     }
 
     private record Sorted(List<TreeEntry> entries, Map<TreePath, Integer> indexes) implements EntryList {

@@ -37,6 +37,9 @@ public final class MemberPollLoop implements Runnable {
     private final Lock observing = new ReentrantLock();
     private boolean isPaused;
 
+    /** Guarded by {@link #observing}. */
+    private boolean isFirstSearch;
+
     /** Whether the credentials were rejected during the current poll. */
     private volatile boolean isDenied;
 
@@ -68,6 +71,10 @@ public final class MemberPollLoop implements Runnable {
         this.sink = sink;
         this.poller = new MemberPoller(client, access.scheduler());
         this.observer = new MemberObserver(poller, access.enteredAddresses(), twins, metrics);
+        isFirstSearch = standIns.hasCandidates();
+        if (isFirstSearch) {
+            watch.setSearch(WatchLoop.StandInSearch.RUNNING);
+        }
     }
 
     @Override
@@ -133,7 +140,12 @@ public final class MemberPollLoop implements Runnable {
                 observer.forgetPeers();
             }
             ObservedCluster view = observe();
-            if (standIns.afterPoll(view)) {
+            boolean hasStandIns = standIns.afterPoll(view);
+            if (isFirstSearch) {
+                isFirstSearch = false;
+                watch.setSearch(hasStandIns ? WatchLoop.StandInSearch.FOUND : WatchLoop.StandInSearch.OVER);
+            }
+            if (hasStandIns) {
                 view = observe();
                 watch.retryNow();
             }

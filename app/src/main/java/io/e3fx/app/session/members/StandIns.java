@@ -45,6 +45,10 @@ public final class StandIns {
                 Stream.concat(entered.endpoints().stream(), current.stream()).toList(), entered.mapped());
     }
 
+    boolean hasCandidates() {
+        return access.members().filter(known -> !known.byMemberId().isEmpty()).isPresent();
+    }
+
     /** Returns whether the addresses have changed so that the poll should be repeated. Blocks. */
     boolean afterPoll(ObservedCluster view) throws InterruptedException {
         List<Endpoint> responding = view.members().stream()

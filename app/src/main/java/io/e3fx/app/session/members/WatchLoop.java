@@ -40,6 +40,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WatchLoop implements Runnable, AutoCloseable {
 
+    /** The progress of a new session's first attempt at its {@link StandIns}. */
+    enum StandInSearch {
+        RUNNING,
+        /** The watch has yet to try them. */
+        FOUND,
+        OVER
+    }
+
     private final ClusterClient client;
     private final TreePath directory;
     private final ClusterIdentity cluster;
@@ -56,6 +64,8 @@ public final class WatchLoop implements Runnable, AutoCloseable {
 
     /** Whether the loop is in its longest pause between attempts, which a hidden tab extends. */
     private volatile boolean isLongPause;
+
+    private volatile StandInSearch search = StandInSearch.OVER;
 
     private volatile long nextIndex;
     private boolean wasOpen;
@@ -135,7 +145,12 @@ public final class WatchLoop implements Runnable, AutoCloseable {
                     return true;
                 }
                 wasOpen = false;
-                throw watchOnce();
+                boolean knowsStandIns = search == StandInSearch.FOUND;
+                EtcdException failure = watchOnce();
+                if (knowsStandIns || wasOpen) {
+                    search = StandInSearch.OVER;
+                }
+                throw failure;
             });
         } catch (EtcdException _) {
             // The loop was closed, or has reported a rollback.
@@ -191,6 +206,15 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     public void restart() {
         restarts.release();
         closeStream();
+    }
+
+    void setSearch(StandInSearch progress) {
+        search = progress;
+    }
+
+    /** Whether a failure so far says nothing about the remembered members, because they are still being tried. */
+    public boolean isTryingStandIns() {
+        return search != StandInSearch.OVER;
     }
 
     /** Skips the current or the next pause between attempts. */

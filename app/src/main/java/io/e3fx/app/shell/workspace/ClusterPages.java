@@ -59,7 +59,7 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Workspace> shown = new ReadOnlyObjectWrapper<>();
     private final ObjectProperty<KeyCounts> counts = new SimpleObjectProperty<>(KeyCounts.NONE);
     private final Optional<SnapshotSession> snapshot;
-    private final KeptHistories histories = new KeptHistories();
+    private final KeptHistories histories = new KeptHistories(this::reportLostHistory);
     private final BorderPane holder = new BorderPane();
     private final TotalBadge total = Nodes.unshrinkable(new TotalBadge());
     private final ConnectionTags tags;
@@ -237,7 +237,7 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
 
     /** Closes these pages, and returns new ones. Those get the undo histories if they reach the same cluster. */
     public ClusterPages replaceWith(Supplier<ClusterPages> successor) {
-        KeptHistories kept = new KeptHistories();
+        KeptHistories kept = new KeptHistories(() -> {});
         pages.values().forEach(page -> histories.keep(page.cluster()));
         histories.moveTo(kept);
         close();
@@ -271,6 +271,10 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
         keyspaces.close();
         pages.values().forEach(Workspace::close);
         histories.close();
+    }
+
+    private void reportLostHistory() {
+        host.advise(context.texts().get("connection.undoCleared"));
     }
 
     private Workspace page(ApiVersion api) {

@@ -33,6 +33,7 @@ import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
@@ -320,6 +321,13 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     /** Whether the local cluster is still starting. */
     public boolean isStarting() {
         return memberActions.isStarting();
+    }
+
+    /** Whether the entered addresses do not respond, but the first attempt at the remembered members has not ended. */
+    public boolean isTryingOtherMembers() {
+        ConnectionStatus now = status.get();
+        boolean isSilent = now.failure().filter(failure -> failure.is(Reason.UNREACHABLE)).isPresent();
+        return isSilent && now.endpoint().isEmpty() && session.isTryingOtherMembers();
     }
 
     /** Present if the page is disconnected because its local cluster is not running. */

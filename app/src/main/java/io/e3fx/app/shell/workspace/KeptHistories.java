@@ -15,6 +15,12 @@ final class KeptHistories implements AutoCloseable {
     private record Kept(KeyspaceSession session, UndoViewModel changes) {}
 
     private final Map<ApiVersion, Kept> waiting = new EnumMap<>(ApiVersion.class);
+    private final Runnable reportLoss;
+
+    /** {@code reportLoss} runs when a history ends because the tab has connected to another cluster. */
+    KeptHistories(Runnable reportLoss) {
+        this.reportLoss = reportLoss;
+    }
 
     /** Takes the history of a page that is about to be closed. */
     void keep(ClusterViewModel page) {
@@ -48,10 +54,20 @@ final class KeptHistories implements AutoCloseable {
             if (status.isConnected() && waiting.remove(api(page), kept)) {
                 if (page.session().continues(kept.session())) {
                     page.changes().takeOver(kept.changes());
+                } else if (isLostUnannounced(kept, page)) {
+                    reportLoss.run();
                 }
                 kept.changes().close();
             }
         }));
+    }
+
+    /** A reset of a local cluster and a rollback have their own messages. */
+    private static boolean isLostUnannounced(Kept kept, ClusterViewModel page) {
+        if (page.memberActions().isLocal() || page.session().hasSameKeys(kept.session())) {
+            return false;
+        }
+        return !kept.changes().journalProperty().get().entries().isEmpty();
     }
 
     @Override

@@ -149,7 +149,7 @@ final class OutageView {
                 .toList();
         banner.display(outage.tone(), title, outage.message(), buttons(remedies, bannerButtons));
         if (lacksData) {
-            Icon icon = cluster.downtime().map(Downtime::icon).orElse(Icon.WARNING);
+            Icon icon = cluster.downtime().map(Downtime::icon).orElse(outage.tone() == Banner.Tone.INFO ? Icon.STARTING : Icon.WARNING);
             state.display(icon, title, outage.message(), buttons(remedies, stateButtons));
         }
     }
@@ -174,6 +174,9 @@ final class OutageView {
             return now.isDifferentCluster()
                     ? describeDowntime(downtime.get(), tone, message)
                     : describeDowntime(downtime.get(), downtime.get().tone(), "");
+        }
+        if (cluster.isTryingOtherMembers()) {
+            return new Outage(Banner.Tone.INFO, "stale.trying", withAddresses(texts.get("stale.trying.members")));
         }
         if (now.failure().filter(EtcdException::needsLogin).isPresent()) {
             return new Outage(tone, "stale.login", cluster.loginAdvice().orElse(message), Remedy.SIGN_IN);

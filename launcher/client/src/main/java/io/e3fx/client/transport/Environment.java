@@ -1,5 +1,6 @@
 package io.e3fx.client.transport;
 
+import io.e3fx.os.Sockets;
 import java.util.Optional;
 
 /**
@@ -34,10 +35,19 @@ public record Environment(
         }
     }
 
+    /** Whether a program on this computer listens on the port of 127.0.0.1. Does not connect to it. */
+    public boolean hasLocalListener(int port) {
+        return network.map(simulated -> simulated.hasLocalListener(port)).orElseGet(() -> Sockets.hasListener(port));
+    }
+
     /** A replacement for the real network that reaches members without sockets. Thread-safe. */
     public interface Network extends Dialer {
         HttpChannel http();
 
         GrpcChannel grpc();
+
+        default boolean hasLocalListener(int port) {
+            return false;
+        }
     }
 }

@@ -198,7 +198,8 @@ public final class ConnectionsView extends VBox {
         return Nodes.row(
                 "connection-tags",
                 environment,
-                new ConnectionTags(isProduction, new SimpleBooleanProperty(isReadOnly), texts), health);
+                new ConnectionTags(isProduction, new SimpleBooleanProperty(isReadOnly), texts),
+                health);
     }
 
     private ClusterRow savedRow(Connection connection) {

@@ -28,8 +28,9 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 /** The clusters on this machine, with a view-model for each. Confined to the FX thread. */
 public final class LocalClusters implements AutoCloseable {
 
-    private static final Comparator<LocalViewModel> DEFAULT_FIRST =
-            Comparator.comparing((LocalViewModel model) -> !model.isDefault()).thenComparing(LocalViewModel::name, NaturalOrder.IGNORING_CASE);
+    private static final Comparator<LocalViewModel> DEFAULT_FIRST = Comparator.comparing(
+                    (LocalViewModel model) -> !model.isDefault())
+            .thenComparing(LocalViewModel::name, NaturalOrder.IGNORING_CASE);
 
     private final ClusterHome home;
     private final Function<Path, ClusterControl> controls;

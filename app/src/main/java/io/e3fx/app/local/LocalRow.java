@@ -106,7 +106,8 @@ public final class LocalRow extends VBox implements AutoCloseable {
         Node tags = new ConnectionTags(actions.isProduction(model), new SimpleBooleanProperty(), texts);
         DiskSizeLabel size = new DiskSizeLabel(model, background, texts);
         subscriptions.add(size::close);
-        row = new ClusterRow(model.name(), Nodes.row("connection-tags", state, tags, size), _ -> copyEndpoints(copy), texts);
+        row = new ClusterRow(
+                model.name(), Nodes.row("connection-tags", state, tags, size), _ -> copyEndpoints(copy), texts);
         row.setMark(state.mark());
         start = button("start", "local.start", () -> actions.start(model));
         open = button("show", "welcome.open", () -> actions.show(model));

@@ -163,7 +163,8 @@ final class ConnectionCommands implements ConnectionsView.Actions {
 
     @Override
     public Optional<Badge> health(Connection connection) {
-        return tabs.pagesOf(connection).map(pages -> TabMark.summary(pages.shown().cluster(), context.texts()));
+        return tabs.pagesOf(connection)
+                .map(pages -> TabMark.summary(pages.shown().cluster(), context.texts()));
     }
 
     @Override

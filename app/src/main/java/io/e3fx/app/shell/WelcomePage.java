@@ -95,7 +95,10 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         ObservableValue<Boolean> hasNoLocal =
                 clusters.defaultCluster().observe(cluster -> !cluster.state().exists() && cluster.isStopped());
         ObservableValue<Boolean> isEmpty = Bindings.createBooleanBinding(
-                () -> hasOneRow.getValue() && hasNoLocal.getValue() && !hasRecent.get(), hasOneRow, hasNoLocal, hasRecent);
+                () -> hasOneRow.getValue() && hasNoLocal.getValue() && !hasRecent.get(),
+                hasOneRow,
+                hasNoLocal,
+                hasRecent);
         PortOffer offer = new PortOffer(isEmpty, this::acceptOffer, clusters, context);
         subscriptions.add(offer::close);
         // The offer comes last, so that it moves no button when it appears.

@@ -50,8 +50,8 @@ public final class ClusterRow extends HBox {
         addressColumn = new StackPane(Nodes.row("home-endpoints", address));
         addressColumn.setAlignment(Pos.CENTER_LEFT);
         Label title = Nodes.paragraph(name);
-        ClusterColumns columns = new ClusterColumns(
-                Nodes.row("home-name", title), Nodes.row("home-state", state), addressColumn);
+        ClusterColumns columns =
+                new ClusterColumns(Nodes.row("home-name", title), Nodes.row("home-state", state), addressColumn);
         description = Nodes.grow(Nodes.row("home-description", mark, Nodes.grow(columns)));
         menu = menuButton(
                 texts.get("connection.more", name),

@@ -163,11 +163,13 @@ class EditedConnectionWindowTest extends EditorWindow {
         driver.enter(".connect-dialog #address", address);
         driver.click(button);
 
-        driver.expect("a message if the history ends", () -> driver.showsToast("undo history was cleared") != isSameCluster);
+        driver.expect(
+                "a message if the history ends", () -> driver.showsToast("undo history was cleared") != isSameCluster);
         assertThat(titles()).hasSize(3);
         select(2);
         run(ChangesTool.UNDO);
-        driver.expect("the other tab's undo", () -> other.value("/motd").orElseThrow().equals("other"));
+        driver.expect(
+                "the other tab's undo", () -> other.value("/motd").orElseThrow().equals("other"));
     }
 
     @Test

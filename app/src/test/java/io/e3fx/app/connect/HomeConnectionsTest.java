@@ -104,7 +104,8 @@ class HomeConnectionsTest extends KitWindow {
         cluster.members().forEach(TestMember::kill);
         expectHealth("Disconnected", "Disconnected");
 
-        ConnectionScreen main = new ConnectionScreen(driver.robot(), wiring.window().window());
+        ConnectionScreen main =
+                new ConnectionScreen(driver.robot(), wiring.window().window());
         main.close(main.tabs().getFirst());
         cluster.members().forEach(TestMember::start);
         driver.settle();
@@ -116,7 +117,9 @@ class HomeConnectionsTest extends KitWindow {
     private void expectHealth(String ofRow, String ofTab) {
         driver.advance(Duration.ofSeconds(45));
         assertThat(Stream.of(".home-health", ".tab-problem")
-                        .map(query -> driver.usable(query).map(label -> ((Labeled) label).getText()).orElse("")))
+                        .map(query -> driver.usable(query)
+                                .map(label -> ((Labeled) label).getText())
+                                .orElse("")))
                 .containsExactly(ofRow, ofTab);
     }
 

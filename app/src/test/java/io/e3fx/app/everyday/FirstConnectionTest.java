@@ -21,6 +21,7 @@ class FirstConnectionTest extends KitWindow {
         driver.click("db");
         driver.click("host");
 
-        driver.expect("the value", () -> driver.isUsable("#value") && driver.value().equals("db.example.com"));
+        driver.expect(
+                "the value", () -> driver.isUsable("#value") && driver.value().equals("db.example.com"));
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.KitClusterControl;
 import io.e3fx.app.KitWindow;
-import io.e3fx.app.cluster.health.HealthViewModel;
 import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.local.ClusterControl;
 import io.e3fx.app.local.ClusterTexts;

@@ -58,7 +58,8 @@ public final class MemberQuotas {
             List<ObservedMember> members, Function<ObservedMember, Optional<MemberFacts>> facts) {
         LongStream.Builder percents = LongStream.builder();
         for (ObservedMember member : members) {
-            long quota = facts.apply(member).orElse(MemberFacts.NONE).quotaBytes().orElse(Long.MAX_VALUE);
+            long quota =
+                    facts.apply(member).orElse(MemberFacts.NONE).quotaBytes().orElse(Long.MAX_VALUE);
             if (quota != Long.MAX_VALUE) {
                 member.dbSizeBytes().ifPresent(bytes -> percents.add(percent(bytes, quota)));
             }

@@ -79,7 +79,9 @@ public final class Sockets {
         // A server's channel would listen.
         try (SocketChannel channel = SocketChannel.open(family)) {
             // Closed connections must not count. On Windows they never do, and the option could take the port away.
-            channel.setOption(StandardSocketOptions.SO_REUSEADDR, !OperatingSystem.current().isWindows());
+            channel.setOption(
+                    StandardSocketOptions.SO_REUSEADDR,
+                    !OperatingSystem.current().isWindows());
             channel.bind(new InetSocketAddress(ip, port));
             return false;
         } catch (IOException failure) {

@@ -21,7 +21,8 @@ class SocketsTest {
     void findsAListenerWithoutConnectingToIt(String address) throws IOException {
         int port;
         try (ServerSocketChannel server = ServerSocketChannel.open()) {
-            server.bind(new InetSocketAddress(InetAddress.ofLiteral(address), 0)).configureBlocking(false);
+            server.bind(new InetSocketAddress(InetAddress.ofLiteral(address), 0))
+                    .configureBlocking(false);
             port = server.socket().getLocalPort();
 
             assertThat(Sockets.hasListener(port)).isTrue();

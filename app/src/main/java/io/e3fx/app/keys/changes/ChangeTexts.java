@@ -175,8 +175,8 @@ public final class ChangeTexts {
                         .thenComparing(TaskFailure::isFatal)
                         .thenComparing(failure -> failure.leftAs() == LeftKeys.Reason.FAILED))
                 .map(failure -> failure instanceof TaskFailure.LogFailed || failure instanceof TaskFailure.NearQuota
-                        ? describeFailure(failure)
-                        : texts.get("changes.notApplied", key(failure.key()), describeFailure(failure)))
+                        ? reason(failure)
+                        : texts.get("changes.notApplied", key(failure.key()), reason(failure)))
                 .map(reason -> summary + "\n" + reason)
                 .orElse(summary);
     }
@@ -190,8 +190,16 @@ public final class ChangeTexts {
         }
     }
 
-    /** Explains why a key was left unchanged. */
+    /** Says that a key was left unchanged, and why. */
     public String describeFailure(TaskFailure failure) {
+        return switch (failure.leftAs()) {
+            case KEPT -> texts.join(texts.get("taskFailure.kept"), reason(failure));
+            case SKIPPED -> texts.join(texts.get("taskFailure.skipped"), reason(failure));
+            case FAILED -> reason(failure);
+        };
+    }
+
+    private String reason(TaskFailure failure) {
         ShownErrors.logCause(failure instanceof TaskFailure.LogFailed log ? log.cause() : failure);
         return switch (failure) {
             case TaskFailure.Unsuccessful(var _, WriteOutcome.Rejected(var cause), var wanted)

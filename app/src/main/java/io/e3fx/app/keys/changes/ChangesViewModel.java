@@ -152,28 +152,22 @@ final class ChangesViewModel {
         if (!undone.isEmpty()) {
             return undone;
         }
+        if (change.outcome() == ChangeResult.Outcome.APPLIED && change.left().keptCount() > 0) {
+            return texts.kept(change.left().keptCount());
+        }
         Optional<TaskReport> report = report(change.id());
         ChangeResult.Outcome outcome = report.map(ChangeResult::outcome).orElse(change.outcome());
         // The report of a continued task has only its last pass.
         boolean isComplete =
                 report.filter(found -> found.end() == TaskReport.End.COMPLETE).isPresent();
         if (isComplete && change.outcome() == ChangeResult.Outcome.PARTIAL) {
-            return stateWithLeftKeys(change);
+            return texts.part(
+                    change.keyCount(), change.keyCount() + change.left().count());
         }
         if (outcome == ChangeResult.Outcome.PARTIAL && report.isPresent()) {
             return texts.part(report.get());
         }
         return outcome == ChangeResult.Outcome.APPLIED ? "" : lines.outcome(outcome);
-    }
-
-    /** A delete promises to keep newer keys, so they are no part of its work. */
-    private String stateWithLeftKeys(ChangeRecord change) {
-        int leftCount = change.left().count();
-        boolean keptAll = leftCount > 0 && leftCount == change.left().keptCount();
-        if (change.kind() == ChangeKind.DELETE && keptAll) {
-            return texts.kept(leftCount);
-        }
-        return texts.part(change.keyCount(), change.keyCount() + leftCount);
     }
 
     Optional<JournalEntry> entry(ChangeId id) {

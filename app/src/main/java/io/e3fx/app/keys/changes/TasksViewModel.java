@@ -103,7 +103,9 @@ public final class TasksViewModel implements AutoCloseable {
                 new ChangeIntent<TaskReport>(
                         ChangeKind.of(label.activity()),
                         label.subject(),
-                        report -> result.apply(report).labeled(label)),
+                        report -> result.apply(report)
+                                .labeled(label)
+                                .endedAs(report.end(), ChangeKind.of(label.activity()))),
                 () -> job.run(watcher),
                 finish,
                 _ -> finish.accept(TaskReport.UNKNOWN));

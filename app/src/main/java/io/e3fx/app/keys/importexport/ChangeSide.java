@@ -106,6 +106,11 @@ final class ChangeSide implements ComparisonSide {
     }
 
     @Override
+    public String describeSource(String title, String directory) {
+        return subject(directory) + " \u2192 " + title;
+    }
+
+    @Override
     public String subject(String directory) {
         return ui.text("subject", before.revision());
     }

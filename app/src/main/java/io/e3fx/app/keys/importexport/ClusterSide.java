@@ -141,6 +141,12 @@ final class ClusterSide implements ComparisonSide {
         return title + " " + orRoot(source) + " \u2192 " + orRoot(targetDirectory);
     }
 
+    @Override
+    public String describeSource(String title, String targetDirectory) {
+        return host.title(cluster.getValue()) + " " + orRoot(directory.getText().strip()) + " \u2192 " + title + " "
+                + orRoot(targetDirectory);
+    }
+
     private static String orRoot(String typed) {
         return typed.isEmpty() ? TreePath.ROOT.toString() : typed;
     }

@@ -38,10 +38,12 @@ interface ComparisonSide {
      */
     String subject(String directory);
 
-    /** Names the source and the destination for a reader of the copied preview. */
-    default String describeSource(String directory) {
-        return subject(directory);
-    }
+    /**
+     * Names the source and the destination for a reader of the copied preview.
+     *
+     * @param title the name of the destination's cluster
+     */
+    String describeSource(String title, String directory);
 
     /**
      * Names both sides if the user has asked only for a comparison, and not for an import or a restore.

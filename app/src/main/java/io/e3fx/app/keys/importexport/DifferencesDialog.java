@@ -135,7 +135,8 @@ final class DifferencesDialog extends PreviewDialog {
     protected String subject() {
         return sides().isPresent()
                 ? ""
-                : side.describeSource(directory.getText().strip());
+                : side.describeSource(
+                        page.host().title(page.cluster()), directory.getText().strip());
     }
 
     @Override

@@ -362,12 +362,20 @@ final class FileSide implements ComparisonSide {
     }
 
     @Override
+    public String describeSource(String title, String directory) {
+        return sourceName() + " \u2192 " + title + " " + (directory.isEmpty() ? TreePath.ROOT : directory);
+    }
+
+    private String sourceName() {
+        return pathField.path().map(Path::getFileName).map(Path::toString).orElse(texts.get("compare.file.pasted"));
+    }
+
+    @Override
     public Optional<ComparedSides> sides(String title, String directory) {
         if (storeAsKeys.isPresent()) {
             return Optional.empty();
         }
-        String file =
-                pathField.path().map(Path::getFileName).map(Path::toString).orElse(texts.get("compare.file.pasted"));
+        String file = sourceName();
         return Optional.of(new ComparedSides(
                 new ComparedSides.Side(title, (title + " " + directory).strip()), new ComparedSides.Side(file, file)));
     }

@@ -113,7 +113,7 @@ final class RestoreSide implements ComparisonSide {
     }
 
     @Override
-    public String describeSource(String directory) {
+    public String describeSource(String title, String directory) {
         return sourceName + " \u2192 " + to.getText();
     }
 

@@ -397,8 +397,11 @@ final class DeleteDialog extends RequestDialog {
         return switch (count) {
             case DeleteCount.Exact(int keys, int directories, boolean fitsHistory) -> {
                 action().setText(texts.get("delete.directory.counted", keys, directories));
+                String counted = directories == 0
+                        ? texts.get("delete.directory.keys", keys)
+                        : texts.get("delete.directory.subdirectories", keys, directories);
                 yield texts.join(
-                        texts.get("delete.directory.sentence", keys, directories),
+                        texts.get("delete.directory.sentence", keys, counted),
                         atomicity(),
                         fitsHistory ? undoNote("delete.keys.undoable") : texts.get("delete.fillsHistory"));
             }

@@ -281,7 +281,7 @@ public abstract class PreviewDialog extends RequestDialog {
             setImpact(plan.isPresent() ? Impact.of(selected) : impactOfReading());
         }
         if (onlyLooks) {
-            action().setText(texts.get("differences.copy.main"));
+            action().setText(texts.get("differences.copy"));
             return;
         }
         action().setText(offersPlan ? actionText(selected) : texts.get("differences.look"));

@@ -32,9 +32,17 @@ record PreviewLines(Texts texts, char separator, EncryptionKeys encryption, bool
                 row,
                 difference.kind(),
                 kind(preview, difference.kind()),
-                difference.key().toString(separator),
+                key(preview, difference),
                 (isEdited ? texts.get("preview.mark") + "   " : "") + change(preview, row, difference),
                 difference.kind() == Kind.BLOCKED ? "" : notes(preview, row, difference));
+    }
+
+    /** Names a row's key at the destination, unless a comparison says that it exists only at the source. */
+    String key(Preview preview, KeyDifference difference) {
+        if (preview.sides().isPresent() && difference.kind() == Kind.NEW) {
+            return difference.wanted().orElseThrow().key().toString(separator);
+        }
+        return difference.key().toString(separator);
     }
 
     /** Says what a row changes or, in a comparison, how its sides differ. */

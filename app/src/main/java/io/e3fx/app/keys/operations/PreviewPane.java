@@ -286,15 +286,23 @@ final class PreviewPane extends VBox implements AutoCloseable {
         Optional<Found> found = model.foundProperty().get();
         if (found.isPresent() && table.selected().isPresent()) {
             int row = found.get().rows().get(table.selected().orElseThrow());
-            valueReads.run(() -> readValues(found.get().preview().differences(), row), Runnable::run);
+            valueReads.run(() -> readValues(found.get().preview(), row), Runnable::run);
         } else {
             value.clear();
         }
     }
 
     /** Called in the background. Returns what shows the row. */
-    private Runnable readValues(Differences differences, int row) {
-        KeyDifference difference = differences.get(row);
+    private Runnable readValues(Preview preview, int row) {
+        KeyDifference difference = preview.differences().get(row);
+        Runnable show = readValues(preview.differences(), row, difference);
+        return () -> {
+            value.nameKey(words.key(preview, difference));
+            show.run();
+        };
+    }
+
+    private Runnable readValues(Differences differences, int row, KeyDifference difference) {
         TreePath key = TreePath.of(difference.key().bytes(), words.separator());
         if (!words.isReadOnly() && difference.wanted().isPresent()) {
             PlanItem<KeyEntry> put = differences.plan().puts().get(row);

@@ -67,8 +67,7 @@ record PreviewText(String text, String omission) {
             notes.add(words.notes(preview, row, difference));
         }
         notes.removeIf(String::isEmpty);
-        String title =
-                words.kind(preview, difference.kind()) + ": " + difference.key().toString(words.separator());
+        String title = words.kind(preview, difference.kind()) + ": " + words.key(preview, difference);
         return notes.isEmpty()
                 ? title
                 : title + " (" + String.join(texts.get("differences.counts.between"), notes) + ")";

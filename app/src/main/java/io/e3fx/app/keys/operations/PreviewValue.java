@@ -61,6 +61,7 @@ public final class PreviewValue extends VBox implements AutoCloseable {
     private Optional<Shown> shown = Optional.empty();
     private char separator = TreePath.SLASH;
     private Optional<ComparedSides> sides = Optional.empty();
+    private String comparedKey = "";
     private boolean prefersValue;
 
     /** Creates the view without a row. */
@@ -94,8 +95,13 @@ public final class PreviewValue extends VBox implements AutoCloseable {
         sides = Optional.of(both);
     }
 
+    /** Sets the name that the next key has in the titles of a comparison. */
+    void nameKey(String name) {
+        comparedKey = name;
+    }
+
     private String title(String name, String otherwise, TreePath key) {
-        return sides.map(both -> both.text(name, key, context.texts()))
+        return sides.map(both -> both.text(name, comparedKey, context.texts()))
                 .orElseGet(() -> context.texts().get(otherwise, key));
     }
 

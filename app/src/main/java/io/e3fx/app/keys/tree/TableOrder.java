@@ -38,8 +38,9 @@ public record TableOrder(By by, boolean isDescending) {
 
         static Cell of(JsonNode field) {
             String text = field.text();
-            boolean isNumber =
-                    !field.isString() && text.length() <= MAX_DIGITS && (text.startsWith("-") || NaturalOrder.isDigit(text, 0));
+            boolean isNumber = !field.isString()
+                    && text.length() <= MAX_DIGITS
+                    && (text.startsWith("-") || NaturalOrder.isDigit(text, 0));
             try {
                 return new Cell(
                         TreeEntry.valuePreview(field.isString() ? text : JsonEscapes.readable(text)),

@@ -95,6 +95,16 @@ public record ChangeResult(
         return new ChangeResult(outcome, keyCount, left, keys, Optional.of(names), false, named);
     }
 
+    /** A delete promises to keep newer keys, so one that has left nothing else is applied in full. */
+    public ChangeResult endedAs(TaskReport.End end, ChangeKind kind) {
+        boolean isCompleteDelete = kind == ChangeKind.DELETE && end == TaskReport.End.COMPLETE;
+        boolean hasOnlyKept = left.count() > 0 && left.count() == left.keptCount();
+        if (outcome == Outcome.PARTIAL && isCompleteDelete && hasOnlyKept) {
+            return new ChangeResult(Outcome.APPLIED, keyCount, left, keys, subject, isKeyInSubject, commands);
+        }
+        return this;
+    }
+
     /** Returns this result of a task with what its keys do not tell: their source, or what was meant to be changed. */
     public ChangeResult labeled(TaskLabel label) {
         if (!label.file().isEmpty()) {

@@ -326,7 +326,8 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     /** Whether the entered addresses do not respond, but the first attempt at the remembered members has not ended. */
     public boolean isTryingOtherMembers() {
         ConnectionStatus now = status.get();
-        boolean isSilent = now.failure().filter(failure -> failure.is(Reason.UNREACHABLE)).isPresent();
+        boolean isSilent =
+                now.failure().filter(failure -> failure.is(Reason.UNREACHABLE)).isPresent();
         return isSilent && now.endpoint().isEmpty() && session.isTryingOtherMembers();
     }
 

@@ -149,7 +149,9 @@ final class OutageView {
                 .toList();
         banner.display(outage.tone(), title, outage.message(), buttons(remedies, bannerButtons));
         if (lacksData) {
-            Icon icon = cluster.downtime().map(Downtime::icon).orElse(outage.tone() == Banner.Tone.INFO ? Icon.STARTING : Icon.WARNING);
+            Icon icon = cluster.downtime()
+                    .map(Downtime::icon)
+                    .orElse(outage.tone() == Banner.Tone.INFO ? Icon.STARTING : Icon.WARNING);
             state.display(icon, title, outage.message(), buttons(remedies, stateButtons));
         }
     }

@@ -332,7 +332,7 @@ class SnapshotWindowTest extends KitWindow {
         driver.click("#snapshot-compareWith");
         driver.click("#dialog-action");
         driver.expect("the differences", () -> driver.showsPartly("1 different, 4 only in "));
-        assertThat(driver.shows("Copy")).isTrue();
+        assertThat(driver.shows("Copy as text")).isTrue();
         closeDialog();
     }
 

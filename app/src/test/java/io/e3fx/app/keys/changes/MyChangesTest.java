@@ -10,6 +10,7 @@ import io.e3fx.app.console.RequestsTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Link;
 import io.e3fx.app.session.KeySource;
+import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
@@ -165,7 +166,7 @@ class MyChangesTest extends KitWindow {
     }
 
     @Test
-    void deleteThatKeptANewerKeyDoesNotReadAsUnfinished() {
+    void deleteThatKeptANewerKeyDoesNotReadAsUnfinished() throws Throwable {
         put("/jobs/a", "done");
         put("/jobs/b", "done");
         connect();
@@ -178,6 +179,12 @@ class MyChangesTest extends KitWindow {
 
         driver.expect("the state", () -> driver.shows("1 kept"));
         assertThat(values()).containsOnlyKeys("/jobs/new");
+
+        restart(() -> {});
+        driver.open("changes");
+        driver.expect("the same state", () -> driver.shows("1 kept"));
+        driver.click("Copy list");
+        assertThat(FxExtension.onFx(ClipboardText::read)).contains("Applied  Kept 1 key.");
     }
 
     private void deleteJobsBesideAService() {

@@ -88,7 +88,8 @@ class RestoreLeasesWindowTest extends KitWindow {
 
         previewRestoreOf(revision);
 
-        driver.expect("the live leases", () -> driver.showsPartly("19 keys have leases that are still alive"));
+        driver.expect(
+                "the live leases", () -> driver.showsPartly("19 keys are attached to leases that have not expired"));
         assertThat(cluster.traffic().takeRequests().stream().flatMap(request -> request.message().stream()))
                 .noneMatch(LeaseTimeToLiveRequest.class::isInstance)
                 .filteredOn(LeaseLeasesRequest.class::isInstance)
@@ -113,7 +114,8 @@ class RestoreLeasesWindowTest extends KitWindow {
 
         previewRestoreOf(revision);
 
-        driver.expect("the live leases", () -> driver.showsPartly("38 keys have leases that are still alive"));
+        driver.expect(
+                "the live leases", () -> driver.showsPartly("38 keys are attached to leases that have not expired"));
         assertThat(cluster.traffic().takeRequests().stream().flatMap(request -> request.message().stream()))
                 .filteredOn(LeaseTimeToLiveRequest.class::isInstance)
                 .hasSize(20);

@@ -171,7 +171,7 @@ class ImportExportWindowTest extends KitWindow {
         });
         driver.click("#dialog-action");
         driver.expect("only one differs", () -> driver.showsPartly("1 only in ") && driver.shows("2 identical"));
-        assertThat(driver.shows("Copy")).isTrue();
+        assertThat(driver.shows("Copy as text")).isTrue();
         assertThat(top("#differences-directory"))
                 .as("one row of fields leaves the height to the differences")
                 .isEqualTo(top("#compare-directory"));

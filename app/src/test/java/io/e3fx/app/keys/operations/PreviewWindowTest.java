@@ -100,7 +100,9 @@ class PreviewWindowTest extends KitWindow {
         driver.type(file + "\n");
 
         driver.expect("the sides", () -> driver.shows("Only in before.json") && driver.shows("Only in " + name));
-        assertThat(driver.texts()).contains("Different", "Copy").doesNotContain("Create", "Delete", "Overwrite");
+        assertThat(driver.texts())
+                .contains("Different", "Copy as text")
+                .doesNotContain("Create", "Delete", "Overwrite");
         assertThat(driver.isUsable("#production-line")).isFalse();
         assertThat(driver.usable("#dialog-action").orElseThrow().getStyleClass())
                 .doesNotContain(Styles.DANGER);
@@ -133,6 +135,39 @@ class PreviewWindowTest extends KitWindow {
         driver.click("Create 1 key, overwrite 1 key, delete 1 key");
         assertThat(List.of(get("/pay/legacy"), get("/pay/version"))).containsExactly("true", "4.11");
         assertThat(cluster.entry("/pay/wallet")).isEmpty();
+    }
+
+    @Test
+    void keyOfOneSideHasTheNameThatItHasThere() {
+        put("/shop/old", "1");
+        put("/shop2/new", "2");
+        connect();
+        driver.reveal("/shop");
+        driver.choose(AppCommand.COMPARE_WITH);
+        driver.enter("#compare-directory", "/shop2");
+        driver.press(KeyCode.ENTER);
+
+        driver.click("/shop2/new");
+        assertThat(driver.texts())
+                .contains("Only in /shop2", "/shop/old")
+                .noneMatch(text -> text.contains("/shop/new"));
+        driver.click("#dialog-action");
+        driver.expect("the confirmation", () -> driver.showsPartly("copied"));
+        assertThat(clipboard()).contains("Only in /shop2: /shop2/new", "Only in /shop: /shop/old");
+    }
+
+    @Test
+    void copiedImportNamesTheFileAndTheCluster() throws IOException {
+        Path file = Files.writeString(home.resolve("pay.json"), "{\"version\": \"4.11\", \"limit\": \"1\"}");
+        connect();
+        String name = clusterName();
+        driver.choose(AppCommand.IMPORT);
+        driver.type(file + "\n");
+
+        driver.click("Copy as text");
+
+        driver.expect("the confirmation", () -> driver.showsPartly("copied"));
+        assertThat(clipboard()).contains("pay.json \u2192 " + name + " /");
     }
 
     @Test

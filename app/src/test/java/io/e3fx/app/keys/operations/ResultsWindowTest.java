@@ -33,7 +33,8 @@ class ResultsWindowTest extends KitWindow {
         driver.click("Move 1 key");
 
         expectToast("Moved 1 key. Kept 2 keys.", Styles.WARNING);
-        assertThat(driver.showsToast("/cart/conf: Left in place")).isTrue();
+        assertThat(driver.showsToast("/cart/conf: It was not selected in the preview."))
+                .isTrue();
         assertThat(driver.isUsable("#toast-action")).isTrue();
     }
 

@@ -17,6 +17,7 @@ class V2DeleteWindowTest extends KitWindow {
         openQueue();
         driver.choose(AppCommand.DELETE);
         driver.expect("the count", () -> driver.isUsable("Delete 2 keys"));
+        assertThat(driver.showsPartly("This deletes 2 keys. Hidden")).isTrue();
 
         cluster.putV2("/queue/late", "not seen");
         driver.click("Delete 2 keys");
@@ -41,6 +42,7 @@ class V2DeleteWindowTest extends KitWindow {
 
         driver.reveal("/queue");
         driver.choose(AppCommand.DELETE);
+        driver.expect("the count", () -> driver.showsPartly("This deletes only the directory."));
         driver.click("#delete-unlisted");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");

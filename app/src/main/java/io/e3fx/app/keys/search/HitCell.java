@@ -17,12 +17,16 @@ import javafx.scene.control.ListCell;
 import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.Tooltip;
 
-/** A search result: its name, its directory, and the matching part of its value. */
+/** A search result: its name and directory, and then the matching part of its value. All cells have one height. */
 final class HitCell extends ListCell<Hit> {
     private final IconView glyph = new IconView(Icon.KEY);
     private final SiblingName name = new SiblingName("key-name");
     private final Label badge = Nodes.hiddenWhenEmpty(Nodes.unshrinkable(Nodes.label("", "badge")));
-    private final Label directory = Nodes.label("", "key-preview");
+    private final Label directory = Nodes.label("", "key-preview", "search-directory");
+
+    /** Takes the second line of a directory or a bookmark, which has no value. */
+    private final Label directoryBelow = Nodes.label("", "key-preview");
+
     private final ExcerptLine excerpt = new ExcerptLine();
     private final ChangeMark mark;
     private final Node content;
@@ -40,13 +44,14 @@ final class HitCell extends ListCell<Hit> {
         this.value = value;
         keys = page.cluster().keys();
         mark = new ChangeMark(page.context().texts());
-        content = Nodes.column(
-                "search-hit", Nodes.row("find-row", glyph, name, Nodes.spacer(), mark, badge), directory, excerpt);
+        Node firstLine = Nodes.row("find-row", glyph, name, Nodes.grow(directory), mark, badge);
+        content = Nodes.column("search-hit", firstLine, directoryBelow, excerpt);
         this.icon = icon;
         this.badgeText = badgeText;
         setPrefWidth(0);
         name.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
         directory.setTextOverrun(OverrunStyle.LEADING_ELLIPSIS);
+        directoryBelow.setTextOverrun(OverrunStyle.LEADING_ELLIPSIS);
         setOnMouseEntered(_ -> setTooltip(isEmpty() ? null : new Tooltip(getAccessibleText())));
     }
 
@@ -69,11 +74,14 @@ final class HitCell extends ListCell<Hit> {
         if (hit != null) {
             glyph.show(icon.apply(hit));
             name.show(hit.key().label(), this::sharedPrefix);
-            directory.setText(hit.key().parent().prefix().toString());
             Optional<String> line = value.apply(hit);
+            String parent = hit.key().parent().prefix().toString();
+            directory.setText(line.isPresent() ? parent : "");
+            directoryBelow.setText(parent);
+            Nodes.toggleStyleClass(directory, "filled", !directory.getText().isEmpty());
             excerpt.show(line.orElse(""), hit.match());
             badge.setText(badgeText.apply(hit));
-            Nodes.show(directory, !hit.key().parent().isRoot());
+            Nodes.show(directoryBelow, line.isEmpty());
             Nodes.show(excerpt, line.isPresent());
             String change = mark.show(keys.marks().of(hit.key(), hit.isDirectory()), hit.isDirectory());
             String path = (hit.isDirectory() ? hit.key().prefix() : hit.key().bytes()).toString();

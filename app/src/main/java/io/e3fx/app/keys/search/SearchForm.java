@@ -46,6 +46,7 @@ final class SearchForm extends VBox {
     private final Property<Hit.Order> order;
     private TreePath top;
     private boolean isResetting;
+    private Runnable beforeDiscard = () -> {};
 
     SearchForm(Texts texts, TreePath top, Consumer<Trigger> changed) {
         this.texts = texts;
@@ -70,6 +71,12 @@ final class SearchForm extends VBox {
         change = choice("change", SearchInput.Change.values());
         order = choice("order", Hit.Order.values());
         queryField.textProperty().subscribe((_, _) -> report(Trigger.TYPING));
+        queryField.selectionProperty().subscribe((_, selected) -> {
+            // The next keystroke would replace the search.
+            if (selected.getLength() > 0 && selected.getLength() == queryField.getLength()) {
+                beforeDiscard.run();
+            }
+        });
         Stream.of(directory, matchesCase, isRegex, place, lifetime, size, change)
                 .forEach(option -> option.subscribe((_, _) -> report(Trigger.REQUEST)));
         chips.getStyleClass().add("search-chips");
@@ -97,6 +104,56 @@ final class SearchForm extends VBox {
                 new SearchInput.Choices(lifetime.getValue(), size.getValue(), change.getValue()));
     }
 
+    RecentSearches.Entry entry() {
+        return new RecentSearches.Entry(input(), order.getValue());
+    }
+
+    /** Sets what runs before the search is cleared, or may be typed over. */
+    void beforeDiscard(Runnable action) {
+        beforeDiscard = action;
+    }
+
+    /** Returns the labels of the options that are set in a search, as its chips have them. */
+    List<String> describeOptions(RecentSearches.Entry entry) {
+        SearchInput input = entry.input();
+        List<String> labels = new ArrayList<>();
+        if (!directoryOf(input).equals(top)) {
+            labels.add(texts.get("search.below", input.directory().toString()));
+        }
+        if (input.caseRule() == TimedPattern.Case.EXACT) {
+            labels.add(texts.get("find.case"));
+        }
+        if (input.kind() == TimedPattern.Kind.EXPRESSION) {
+            labels.add(texts.get("find.expression"));
+        }
+        addLabel(labels, "place", input.place(), Query.Place.NAMES);
+        addLabel(labels, "lifetime", input.choices().lifetime(), SearchInput.Lifetime.ANY);
+        addLabel(labels, "size", input.choices().size(), SearchInput.Size.ANY);
+        addLabel(labels, "change", input.choices().change(), SearchInput.Change.ANY);
+        addLabel(labels, "order", entry.order(), Hit.Order.KEY);
+        return labels;
+    }
+
+    private <T> void addLabel(List<String> labels, String name, T choice, T initial) {
+        if (!choice.equals(initial)) {
+            labels.add(texts.get("search." + name + "." + choice));
+        }
+    }
+
+    /** A recent search stays within the only directory that the tree shows by now. */
+    private TreePath directoryOf(SearchInput recent) {
+        return recent.directory().isAtOrBelow(top) ? recent.directory() : top;
+    }
+
+    /** Runs a recent search again. */
+    void recall(RecentSearches.Entry entry) {
+        set(entry.input(), directoryOf(entry.input()));
+        order.setValue(entry.order());
+        queryField.requestFocus();
+        queryField.end();
+        report(Trigger.REQUEST);
+    }
+
     /** Sets the directory that is searched unless the user selects another, and searches there. */
     void setTop(TreePath next) {
         top = next;
@@ -106,6 +163,7 @@ final class SearchForm extends VBox {
 
     /** Restricts the search to this directory and focuses the field. */
     void prompt(TreePath below) {
+        beforeDiscard.run();
         directory.set(below);
         queryField.requestFocus();
         queryField.selectAll();
@@ -119,6 +177,11 @@ final class SearchForm extends VBox {
 
     /** Enters a search as if it had been typed, but below this directory. */
     void fill(SearchInput input, TreePath below) {
+        set(input, below);
+        report(Trigger.TYPING);
+    }
+
+    private void set(SearchInput input, TreePath below) {
         isResetting = true;
         directory.set(below);
         queryField.setText(input.text());
@@ -129,7 +192,6 @@ final class SearchForm extends VBox {
         size.setValue(input.choices().size());
         change.setValue(input.choices().change());
         isResetting = false;
-        report(Trigger.TYPING);
     }
 
     void searchValues() {
@@ -145,11 +207,16 @@ final class SearchForm extends VBox {
         lifetime.setValue(selected == SearchInput.Lifetime.ANY ? SearchInput.Lifetime.HOUR : selected);
     }
 
-    /** Clears the text and all options. */
+    /** Clears the text, and all options but "Names and values". */
     void reset() {
+        beforeDiscard.run();
+        boolean keepsPlace = place.getValue() == Query.Place.NAMES_AND_VALUES;
         isResetting = true;
         queryField.clear();
         resets.forEach(Runnable::run);
+        if (keepsPlace) {
+            searchValues();
+        }
         isResetting = false;
         report(Trigger.TYPING);
     }

@@ -69,6 +69,10 @@ record SearchInput(
         return text.isEmpty() && !hasFilter();
     }
 
+    SearchInput inNames() {
+        return new SearchInput(directory, text, caseRule, kind, Query.Place.NAMES, choices);
+    }
+
     /** Whether the text starts with the separator or a quote, and so must match from the start of a key. */
     boolean isAbsolute(char separator) {
         return text.indexOf(separator) == 0 || text.startsWith("\"");

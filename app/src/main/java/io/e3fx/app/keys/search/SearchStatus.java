@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.search;
 
+import java.util.function.Consumer;
 import io.e3fx.app.keys.search.Search.End;
 import io.e3fx.app.keys.search.SearchViewModel.Results;
 import io.e3fx.app.keys.search.SearchViewModel.State;
@@ -27,7 +28,7 @@ final class SearchStatus extends VBox {
     private final SearchViewModel model;
     private final SearchForm form;
 
-    SearchStatus(Page page, SearchViewModel model, SearchForm form, Node bookmarkButton) {
+    SearchStatus(Page page, SearchViewModel model, SearchForm form, Node bookmarkButton, Node replace, Consumer<Trigger> search) {
         this.page = page;
         this.model = model;
         this.form = form;
@@ -52,7 +53,7 @@ final class SearchStatus extends VBox {
                         "start",
                         "Enter",
                         now -> now.state() instanceof State.Waiting,
-                        () -> model.search(form.input(), Trigger.REQUEST)),
+                        () -> search.accept(Trigger.REQUEST)),
                 link(
                         "again",
                         now -> now.isOutdated()
@@ -63,18 +64,18 @@ final class SearchStatus extends VBox {
                 link(
                         "more",
                         now -> now.state() instanceof State.Ended(End.FirstPage _),
-                        () -> model.search(form.input(), Trigger.MORE)),
+                        () -> search.accept(Trigger.MORE)),
                 link(
                         "names",
                         now -> model.isAnchored() && now.state() instanceof State.Ended(End.Done _),
-                        () -> model.search(form.input(), Trigger.ALL_NAMES)));
+                        () -> search.accept(Trigger.ALL_NAMES)));
         // Keep these links in a fixed row: they are clicked during a search, so progress updates must not move them.
         HBox fixed = new HBox(
                 link("values", this::offersValues, form::searchValues),
                 Nodes.spacer(),
                 link("stop", "Esc", now -> now.state() instanceof State.Running, model::stop));
         setMargin(bookmarkButton, new Insets(2, 0, 6, 0));
-        getChildren().addAll(bookmarkButton, fixed, status, next);
+        getChildren().addAll(bookmarkButton, fixed, Nodes.row("search-count", Nodes.grow(status), replace), next);
     }
 
     void offerWithoutResults(Node button) {
@@ -140,7 +141,7 @@ final class SearchStatus extends VBox {
         return switch (now.state()) {
             case State.None _ -> "";
             case State.Bookmarks _ -> page.text("search.bookmarked", count);
-            case State.Waiting _ -> page.text("search.waiting");
+            case State.Waiting _ -> page.text(count == 0 ? "search.waiting" : "search.waiting.names");
             case State.InvalidPattern(String message) -> page.text("search.wrong", message);
             case State.Running _ -> page.text("search.running", now.scannedKeys()) + partial;
             case State.Stopped _ -> page.text("search.stopped") + partial;

@@ -74,12 +74,16 @@ public final class SearchTool {
     private final MarkedKeys bookmarks;
     private final SearchViewModel model;
     private final SearchForm form;
+    private final RecentMenu recent;
     private final SearchView view;
     private final SearchStatus status;
     private final char separator;
     private final ObjectProperty<Awaited> awaited = new SimpleObjectProperty<>(Awaited.NOTHING);
     private final ObservableValue<Boolean> isOpenPending = awaited.map(now -> now != Awaited.NOTHING);
     private Consumer<Runnable> opener = Runnable::run;
+
+    /** Whether Up is still held after it has moved through the results, so that it must not open the recent searches. */
+    private boolean isUpHeld;
 
     /** Creates the controls and registers their commands. */
     public SearchTool(Page page, CommandTable commands, OperationCommands operations, MarkedKeys bookmarks) {
@@ -96,8 +100,11 @@ public final class SearchTool {
                 separator,
                 page.context().background());
         form = new SearchForm(page.context().texts(), viewTop(), this::search);
+        recent = new RecentMenu(page.context().texts(), form);
+        form.beforeDiscard(this::rememberFinished);
         view = new SearchView(page, model, form, commands, operations, this::open);
-        status = new SearchStatus(page, model, form, bookmarkButton());
+        view.onSelected(_ -> rememberUsed());
+        status = new SearchStatus(page, model, form, bookmarkButton(), view.replaceLink(operations, recent::add), this::search);
         view.setTop(status);
         Nodes.shownWhen(view, model.resultsProperty().map(now -> !(now.state() instanceof State.None)));
         Button clear = Nodes.iconButton(
@@ -108,10 +115,12 @@ public final class SearchTool {
                 "clear");
         clear.setId("search-close");
         clear.setFocusTraversable(false);
-        form.field().setRight(Nodes.shownWhen(clear, view.visibleProperty()));
+        form.field().setRight(Nodes.row("search-buttons", Nodes.shownWhen(clear, view.visibleProperty()), recent.button()));
         form.field().addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         form.addEventFilter(KeyEvent.KEY_PRESSED, this::escape);
         view.addEventFilter(KeyEvent.KEY_PRESSED, this::escape);
+        view.addEventFilter(KeyEvent.ANY, this::followUp);
+        form.addEventFilter(KeyEvent.KEY_RELEASED, this::followUp);
         view.visibleProperty().subscribe(keys::setCovered);
         model.resultsProperty().subscribe((_, _) -> openIfPending());
         page.scope().watch(form.sceneProperty().flatMap(Scene::focusOwnerProperty), _ -> awaited.set(Awaited.NOTHING));
@@ -170,7 +179,7 @@ public final class SearchTool {
     public void showMatchesIn(ValuePane pane) {
         ShownMatch match = new ShownMatch(page, pane.finder());
         view.setCharsets(pane::selectedCharset);
-        view.setOnSelected(hit -> match.select(hit, form.input()));
+        view.onSelected(hit -> match.select(hit, form.input()));
     }
 
     /** Adds a button that appears when a search has ended without results. */
@@ -263,6 +272,42 @@ public final class SearchTool {
     private void search(Trigger trigger) {
         awaited.set(Awaited.NOTHING);
         model.search(form.input(), trigger);
+        if (trigger != Trigger.TYPING && hasSearched()) {
+            recent.addTentative();
+        }
+    }
+
+    /** Whether the form's search has run, or is running. */
+    private boolean hasSearched() {
+        return switch (model.state()) {
+            case State.None _, State.Bookmarks _, State.InvalidPattern _, State.Waiting _ -> false;
+            case State.Running _, State.Stopped _, State.Ended _, State.Failed _ -> true;
+        };
+    }
+
+    private void rememberUsed() {
+        if (!form.input().isEmpty()) {
+            recent.add();
+        }
+    }
+
+    /** Text that was only typed counts as a search if it has found something. */
+    private void rememberFinished() {
+        if (hasSearched() && !list().getItems().isEmpty()) {
+            recent.add();
+        }
+        recent.settle();
+    }
+
+    private void followUp(KeyEvent key) {
+        isUpHeld = key.getCode() == KeyCode.UP && key.getEventType().equals(KeyEvent.KEY_PRESSED);
+    }
+
+    private boolean opensRecent(KeyEvent press) {
+        if (press.isShiftDown() || press.isShortcutDown()) {
+            return false;
+        }
+        return press.getCode() == KeyCode.UP ? !isUpHeld : press.getCode() == KeyCode.DOWN && press.isAltDown();
     }
 
     private void pressed(KeyEvent press) {
@@ -271,6 +316,8 @@ public final class SearchTool {
                 : Optional.empty();
         if (completion.isPresent()) {
             form.type(completion.get());
+        } else if (opensRecent(press)) {
+            recent.open();
         } else if (press.getCode() == KeyCode.DOWN) {
             list().getItems().stream()
                     .findFirst()
@@ -285,6 +332,9 @@ public final class SearchTool {
 
     /** Opens the typed path if it names a key. A search in values would find only the keys that mention it. */
     private void enter() {
+        if (!(model.state() instanceof State.InvalidPattern)) {
+            rememberUsed();
+        }
         SearchInput input = form.input();
         boolean mayBePath = input.text().indexOf(separator) >= 0 || input.isAbsolute(separator);
         if (!mayBePath || input.place() == Query.Place.NAMES) {

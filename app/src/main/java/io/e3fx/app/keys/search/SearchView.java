@@ -1,5 +1,8 @@
 package io.e3fx.app.keys.search;
 
+import io.e3fx.app.ui.NextFrame;
+import javafx.scene.control.Hyperlink;
+import javafx.scene.control.skin.VirtualFlow;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.search.SearchViewModel.State;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
@@ -42,8 +45,6 @@ import javafx.scene.layout.FlowPane;
 
 /** The list of results. Selecting results sets the page's selection, so that all key commands apply to them. */
 final class SearchView extends BorderPane {
-    private static final Duration TTL_EXTENSION = Duration.ofHours(1);
-
     private final Page page;
     private final KeyTreeViewModel keys;
     private final SearchViewModel model;
@@ -96,16 +97,8 @@ final class SearchView extends BorderPane {
         form.order().subscribe((_, _) -> refreshCells());
         page.scope().add(keys.subscribe((_, _) -> refreshCells()));
         ObservableValue<Boolean> hasTtls = model.resultsProperty().map(_ -> hasTtlFilter());
-        Button extend = ttlAction("extend", operations, new TtlRun.Change.Extend(TTL_EXTENSION), TtlRun.Notice.QUIET);
-        Button keep = ttlAction("keep", operations, new TtlRun.Change.Remove(), TtlRun.Notice.NOTIFY);
-        FlowPane actions = new FlowPane(
-                Nodes.shownWhen(extend, hasTtls),
-                Nodes.shownWhen(keep, hasTtls),
-                replaceButton(operations),
-                action("copy", AppCommand.COPY_PATH, this::copy),
-                action("time", AppCommand.TTL, () -> commands.run(AppCommand.TTL)),
-                action("delete", AppCommand.DELETE, () -> commands.run(AppCommand.DELETE)));
-        actions.getStyleClass().add("search-actions");
+        HitActions actions = new HitActions(page, commands, operations, selection.getSelectedItems(), hasTtls);
+        actions.visibleProperty().subscribe((_, _) -> new NextFrame(this::keepSelectionInView).start());
         setCenter(list);
         setBottom(actions);
         Ticker ticker = new Ticker(page.context().clock(), Duration.ofSeconds(1), this::tick);
@@ -117,9 +110,9 @@ final class SearchView extends BorderPane {
         return list;
     }
 
-    /** Sets what runs after the user has selected a hit. */
-    void setOnSelected(Consumer<Hit> listener) {
-        onSelected = listener;
+    /** Adds what runs after the user has selected a hit. */
+    void onSelected(Consumer<Hit> listener) {
+        onSelected = onSelected.andThen(listener);
     }
 
     /** Sets where Replace learns the charset that the user has selected for a key. */
@@ -204,60 +197,34 @@ final class SearchView extends BorderPane {
                 this::value);
     }
 
-    private Button action(String name, AppCommand needed, Runnable action) {
-        Button button = page.controls("search").button(name, action);
-        page.scope()
-                .onChange(
-                        () -> button.setDisable(selection.getSelectedItem() == null
-                                || !commands.enabledProperty(needed).get()),
-                        selection.selectedItemProperty(),
-                        commands.enabledProperty(needed));
-        return button;
+    /** The row of actions may have covered the result that was just selected. */
+    private void keepSelectionInView() {
+        layout();
+        if (!selection.isEmpty() && list.lookup(".virtual-flow") instanceof VirtualFlow<?> flow) {
+            flow.scrollTo(selection.getSelectedIndex());
+        }
     }
 
-    private Button ttlAction(String name, OperationCommands operations, TtlRun.Change change, TtlRun.Notice notice) {
-        return action(
-                name,
-                AppCommand.TTL,
-                () -> operations.ttls().change(page.cluster().selection(), change, notice));
+    /** Creates the link that replaces text in the selected results, or else in all. So it needs no selection. */
+    Node replaceLink(OperationCommands operations, Runnable onUse) {
+        Hyperlink link = page.controls("search").named("replace", new Hyperlink());
+        link.setOnAction(_ -> {
+            link.setVisited(false);
+            onUse.run();
+            new ReplaceDialog(page, operations, form.input(), selection.getSelectedItems(), list.getItems(), charsets)
+                    .show();
+        });
+        page.scope().onChange(() -> updateReplace(link), model.resultsProperty(), selection.selectedItemProperty());
+        return link;
     }
 
-    private Button replaceButton(OperationCommands operations) {
-        Button button = page.controls("search")
-                .button(
-                        "replace",
-                        () -> new ReplaceDialog(
-                                        page,
-                                        operations,
-                                        form.input(),
-                                        selection.getSelectedItems(),
-                                        list.getItems(),
-                                        charsets)
-                                .show());
-        page.scope()
-                .onChange(
-                        () -> {
-                            SearchInput input = form.input();
-                            boolean searchesValues = input.place() != Query.Place.NAMES
-                                    && !input.text().isEmpty();
-                            Nodes.show(button, searchesValues && !page.session().isSnapshot());
-                            List<Hit> hits = selection.isEmpty() ? list.getItems() : selection.getSelectedItems();
-                            button.setDisable(model.state() instanceof State.Running
-                                    || hits.stream().allMatch(Hit::isDirectory));
-                        },
-                        model.resultsProperty(),
-                        selection.selectedItemProperty());
-        return button;
-    }
-
-    /** Copies one line per selected hit, with its key and value excerpt. */
-    private void copy() {
-        page.host()
-                .copy(
-                        selection.getSelectedItems().stream()
-                                .map(hit -> hit.key().text() + (hit.excerpt().isEmpty() ? "" : "\t" + hit.excerpt()))
-                                .collect(Collectors.joining("\n")),
-                        page.text("search.copied"));
+    private void updateReplace(Node link) {
+        SearchInput input = form.input();
+        boolean searchesValues = input.place() != Query.Place.NAMES && !input.text().isEmpty();
+        boolean hasResults = !list.getItems().isEmpty() && !(model.state() instanceof State.Waiting);
+        Nodes.show(link, searchesValues && hasResults && !page.session().isSnapshot());
+        List<Hit> hits = selection.isEmpty() ? list.getItems() : selection.getSelectedItems();
+        link.setDisable(model.state() instanceof State.Running || hits.stream().allMatch(Hit::isDirectory));
     }
 
     private void pressed(KeyEvent press) {

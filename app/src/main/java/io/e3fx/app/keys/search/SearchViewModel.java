@@ -36,7 +36,7 @@ final class SearchViewModel implements AutoCloseable {
 
         record Bookmarks() implements State {}
 
-        /** The search has not started, because it must read values and the user has not explicitly requested it. */
+        /** The search must read values, which the user has not requested yet. Meanwhile, matching names are listed. */
         record Waiting() implements State {}
 
         /** The regular expression is invalid. The message comes from its parser. */
@@ -110,6 +110,13 @@ final class SearchViewModel implements AutoCloseable {
     private boolean hasTtlFilter;
     private boolean isCheapToMatch;
     private boolean omitsValues;
+
+    /** Whether the current search covers only the names of one that is {@link State.Waiting}. */
+    private boolean areValuesPending;
+
+    /** The state of the current search itself, also while its values are pending. */
+    private State progressState = new State.None();
+
     private Runnable onReset = () -> {};
 
     SearchViewModel(
@@ -185,7 +192,7 @@ final class SearchViewModel implements AutoCloseable {
             return;
         }
         if (query.wantsValues() && trigger == Trigger.TYPING) {
-            show(new State.Waiting());
+            awaitRequest(input);
             return;
         }
         repeat = () -> search(input, trigger);
@@ -197,6 +204,21 @@ final class SearchViewModel implements AutoCloseable {
         } else {
             start(input, query, input.prefix(separator), trigger);
         }
+    }
+
+    /** "Names and values" outlasts a search, so it must not keep the user from finding a key by typing its name. */
+    private void awaitRequest(SearchInput input) {
+        SearchInput byName = input.inNames();
+        Query query = byName.query(separator, openedRevision);
+        if (input.place() == Query.Place.VALUES || query.wantsValues()) {
+            show(new State.Waiting());
+            return;
+        }
+        repeat = () -> search(input, Trigger.TYPING);
+        areValuesPending = true;
+        omitsValues = true;
+        isCheapToMatch = input.kind() == TimedPattern.Kind.WORDS;
+        start(byName, query, byName.prefix(separator), Trigger.TYPING);
     }
 
     private void start(SearchInput input, Query query, Optional<Bytes> prefix, Trigger trigger) {
@@ -257,7 +279,7 @@ final class SearchViewModel implements AutoCloseable {
     /** Cancels the running search and retains its hits. */
     void stop() {
         reads.cancel();
-        if (state() instanceof State.Running) {
+        if (progressState instanceof State.Running) {
             show(new State.Stopped());
         }
     }
@@ -341,11 +363,12 @@ final class SearchViewModel implements AutoCloseable {
 
     private void update() {
         if (search.isPresent()) {
-            show(state());
+            show(progressState);
         }
     }
 
     private void show(State state) {
+        progressState = state;
         if (!(state instanceof State.Running)) {
             boolean addsHits = isCheapToMatch && state instanceof State.Ended(End.Done _);
             pending.forEach(event -> isOutdated |= !search.orElseThrow().apply(event, addsHits));
@@ -358,7 +381,7 @@ final class SearchViewModel implements AutoCloseable {
                         : hit)
                 .toList();
         results.set(new Results(
-                state,
+                areValuesPending ? new State.Waiting() : state,
                 hits,
                 search.map(Search::scannedKeys).orElse(0L),
                 search.filter(Search::isByPrefix).isPresent(),
@@ -392,6 +415,8 @@ final class SearchViewModel implements AutoCloseable {
         isOutdated = false;
         hasTtlFilter = false;
         omitsValues = false;
+        areValuesPending = false;
+        progressState = new State.None();
         lookup.cancel();
         onReset.run();
     }

@@ -157,8 +157,8 @@ final class TreePane extends BorderPane implements AutoCloseable {
     private void showSelectionCount() {
         Selection now = model.selectionProperty().get();
         int count = model.selection().count();
-        // Below search results the line always stays, so that their buttons do not move.
-        boolean isShown = count > 1 || search.results().isVisible();
+        // Search results have their own count.
+        boolean isShown = count > 1 && !search.results().isVisible();
         Nodes.show(selectionCount, isShown);
         if (isShown) {
             selectionCount.setText(

@@ -19,6 +19,9 @@ public sealed interface Link {
     /** A link to the latest changes of a key or subtree. */
     record Events(Watch watch) implements Link {}
 
+    /** A link to the changes of one revision. */
+    record RevisionEvents(long revision) implements Link {}
+
     /** A link to the preview of the keys in a text. Its format is detected, unless it is a script. Relative names go into the directory. */
     record ImportText(String text, boolean isScript, TreePath directory) implements Link {}
 
@@ -48,7 +51,7 @@ public sealed interface Link {
         }
     }
 
-    /** A link to the Keys page at an earlier revision, with a directory selected. */
+    /** A link to the Keys page at an earlier revision, with a directory or a key selected. */
     record TimeTravel(TreePath directory, long revision) implements Link {
 
         /** Goes to the revision before the first known write of a change, and to the directory that is its prefix. */

@@ -68,7 +68,7 @@ public final class EventsTool implements Tool {
         cluster = page.cluster();
         PageContext context = page.context();
         model = new EventsViewModel(
-                cluster.keys().top(), cluster.session().past(), context.background(), context.clock());
+                cluster.keys().top(), cluster.session().past(), cluster.session().pastRevisions(), context.background(), context.clock());
         // Update the event list in the next pulse. Updating it together with the key tree would cause one long UI stall
         // during a burst of changes.
         cluster.onWatchUpdates(updates -> context.background().mailbox().post(() -> model.accept(updates)));
@@ -130,6 +130,14 @@ public final class EventsTool implements Tool {
             model.follow(link.watch());
             openPane.run();
         });
+        panes.onLink(Link.RevisionEvents.class, link -> {
+            model.filterProperty().set(Long.toString(link.revision()));
+            model.pausedProperty().set(false);
+            openPane.run();
+        });
+        if (cluster.session().pastRevisions().isPresent()) {
+            new EventMenu(view.table(), page.text("directoryHistory.browse"), model::before, panes::follow).install();
+        }
         commands.on(OPEN, () -> {
                     followSelected();
                     openPane.run();

@@ -1,5 +1,7 @@
 package io.e3fx.app.keys.events;
 
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.page.CoverageTexts;
 import io.e3fx.app.page.Page;
@@ -48,6 +50,7 @@ final class EventsView extends BorderPane {
     private final Page page;
     private final Controls ui;
     private final Texts texts;
+    private final EventNotes notes;
     private final Table<ObservedEvent> table;
     private final ComparisonView comparison;
     private final Label scopeLabel = Nodes.label("", "section-title");
@@ -64,6 +67,7 @@ final class EventsView extends BorderPane {
         this.page = page;
         ui = page.controls("events");
         texts = ui.texts();
+        notes = new EventNotes(page);
         comparison = new ComparisonView(page.context().background(), texts);
         comparison.omitSummary();
         var source = new ChangeSummaries.Source<>(
@@ -81,10 +85,11 @@ final class EventsView extends BorderPane {
                 .column("own", 110, this::origin)
                 .hiddenBelow(760)
                 .column("value", 330, this::change)
+                .identifiedBy(EventsView::idOf)
                 .onOpen(seen -> page.cluster().keys().reveal(node(seen).path()));
         // Only the key and the change shrink in a narrow window.
         Stream.of(0, 1, 2, 4).map(table.getColumns()::get).forEach(column -> column.setMinWidth(column.getPrefWidth()));
-        table.empty().display(Icon.LIVE, ui.text("none.title"), ui.text("none.sentence"));
+        table.empty().display(Icon.LIVE, "", "");
         previousValue = new Latest(page.context().background());
         Nodes.shownWhen(hint, comparison.visibleProperty().not());
         List.of(scopeLabel, past).forEach(Nodes::truncating);
@@ -93,7 +98,11 @@ final class EventsView extends BorderPane {
             table.requestFocus();
             model.searchFurther();
         });
-        HBox bar = new WrappingRow("tool-head", scopeLabel, Nodes.spacer(), past, ui.id("further", searchFurther));
+        TextField filter = ui.filter("filter");
+        filter.textProperty().bindBidirectional(model.filterProperty());
+        Nodes.onKey(filter, KeyCode.DOWN, this::focusRows);
+        filter.setOnAction(_ -> focusRows());
+        HBox bar = new WrappingRow("tool-head", scopeLabel, filter, Nodes.spacer(), past, ui.id("further", searchFurther));
         bar.getChildren().addAll(buttons);
         setTop(bar);
         comparison.setMinSize(0, 0);
@@ -120,6 +129,13 @@ final class EventsView extends BorderPane {
 
     Table<ObservedEvent> table() {
         return table;
+    }
+
+    private void focusRows() {
+        if (!table.getItems().isEmpty()) {
+            table.ensureSelection();
+            table.requestFocus();
+        }
     }
 
     private static KeyNode node(ObservedEvent seen) {
@@ -186,42 +202,17 @@ final class EventsView extends BorderPane {
     }
 
     private void show(EventsViewModel.State state) {
-        String path = state.watch().key().toString();
-        scopeLabel.setText(texts.get(
-                state.watch().scope() == Watch.Scope.KEY ? "events.place.key" : "events.place.directory", path));
-        past.setText(note(state));
-        if (state.past() instanceof EventsViewModel.Past.Read(var coverage)) {
-            searchFurther.setText(CoverageTexts.action(coverage, texts));
-            Nodes.show(searchFurther, !state.isTruncated() && !coverage.isExhaustive());
+        scopeLabel.setText(notes.title(state));
+        past.setText(notes.note(state));
+        Optional<String> action = notes.action(state);
+        action.ifPresent(searchFurther::setText);
+        Nodes.show(searchFurther, action.isPresent());
+        if (state.filter() instanceof EventFilter.None) {
+            table.empty().setTexts(ui.text("none.title"), ui.text("none.sentence"));
         } else {
-            searchFurther.setText(ui.text("skipped.read"));
-            Nodes.show(searchFurther, state.past().equals(new EventsViewModel.Past.Skipped(false)));
+            table.empty().setTexts(ui.text("none.filtered"), "");
         }
         table.setRows(state.events());
-    }
-
-    /** Says what the list lacks. A gap within it matters more than its limit. */
-    private String note(EventsViewModel.State state) {
-        if (state.past() instanceof EventsViewModel.Past.Read(var coverage) && coverage.isCompacted()) {
-            long compacted = coverage.firstRevision() - 1;
-            boolean listsEarlierEvents = !state.events().isEmpty()
-                    && state.events().getLast().event().revision() < compacted;
-            if (listsEarlierEvents) {
-                return texts.get("events.gap", Texts.number(compacted));
-            }
-        }
-        boolean isSkipped = state.past() instanceof EventsViewModel.Past.Skipped;
-        return state.isTruncated() && !isSkipped ? texts.get("events.cut", EventRing.MAX_EVENTS) : text(state.past());
-    }
-
-    private String text(EventsViewModel.Past known) {
-        return switch (known) {
-            case EventsViewModel.Past.Unavailable(var since) -> texts.get("events.since", Texts.time(since));
-            case EventsViewModel.Past.Skipped(var isOngoing) -> ui.text(isOngoing ? "narrowed" : "skipped");
-            case EventsViewModel.Past.Reading _ -> texts.get("past.reading");
-            case EventsViewModel.Past.Read(var coverage) -> CoverageTexts.message(coverage, texts);
-            case EventsViewModel.Past.Failed(var problem) -> page.describe(problem);
-        };
     }
 
     private void showSelected() {

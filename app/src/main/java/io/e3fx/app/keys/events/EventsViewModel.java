@@ -1,5 +1,11 @@
 package io.e3fx.app.keys.events;
 
+import io.e3fx.app.page.Link;
+import io.e3fx.app.session.history.PastRevisions;
+import io.e3fx.app.session.history.RevisionChanges;
+import java.util.stream.Stream;
+import javafx.beans.property.StringProperty;
+import javafx.beans.property.SimpleStringProperty;
 import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
@@ -37,6 +43,9 @@ public final class EventsViewModel {
         /** The history of these revisions has been read. */
         record Read(KeyHistory.Coverage coverage) implements Past {}
 
+        /** The changes of the revision that the filter names have been looked up. */
+        record OfRevision(long revision, RevisionChanges changes) implements Past {}
+
         record Failed(EtcdException failure) implements Past {}
     }
 
@@ -46,18 +55,24 @@ public final class EventsViewModel {
      * @param watch the key or subtree that they belong to
      * @param events newest first
      * @param isTruncated whether older events were dropped because there were too many
+     * @param isFilterPartial whether the filter has seen only the latest events, because older ones were dropped before
      */
-    public record State(Watch watch, List<ObservedEvent> events, boolean isTruncated, Past past) {}
+    public record State(Watch watch, List<ObservedEvent> events, boolean isTruncated, Past past, EventFilter filter, boolean isFilterPartial) {}
 
     private final Optional<PastKeys> history;
+    private final Optional<PastRevisions> pastRevisions;
+    private final TreePath top;
+    private final Background background;
     private final InstantSource clock;
     private final Latest reading;
     private final BooleanProperty visible = new SimpleBooleanProperty(false);
     private final BooleanProperty paused = new SimpleBooleanProperty(false);
+    private final StringProperty filter = new SimpleStringProperty("");
     private final EventRing all;
     private final ReadOnlyObjectWrapper<State> state;
     private Watch watch;
     private EventRing listed;
+    private Optional<FilteredEvents> filtered = Optional.empty();
     private Past past;
     private Instant seenSince;
     private boolean isPastWanted = true;
@@ -74,8 +89,12 @@ public final class EventsViewModel {
      *
      * @param top the directory that the shared watch covers
      * @param history absent if the API has no history
+     * @param pastRevisions likewise
      */
-    public EventsViewModel(TreePath top, Optional<PastKeys> history, Background background, InstantSource clock) {
+    public EventsViewModel(TreePath top, Optional<PastKeys> history, Optional<PastRevisions> pastRevisions, Background background, InstantSource clock) {
+        this.top = top;
+        this.pastRevisions = pastRevisions;
+        this.background = background;
         this.history = history;
         this.clock = clock;
         reading = new Latest(background);
@@ -84,7 +103,8 @@ public final class EventsViewModel {
         listed = new EventRing(watch);
         seenSince = clock.instant();
         past = new Past.Unavailable(seenSince);
-        state = new ReadOnlyObjectWrapper<>(new State(watch, List.of(), false, past));
+        state = new ReadOnlyObjectWrapper<>(new State(watch, List.of(), false, past, new EventFilter.None(), false));
+        filter.subscribe((_, typed) -> applyFilter(EventFilter.parse(typed)));
         paused.subscribe(_ -> show());
         visible.subscribe(_ -> refresh());
     }
@@ -103,7 +123,43 @@ public final class EventsViewModel {
         return visible;
     }
 
-    /** Lists the events of this key or subtree. */
+    /** The filter as typed. A path narrows the followed key or subtree, whereas a revision covers all keys. */
+    public StringProperty filterProperty() {
+        return filter;
+    }
+
+    private void applyFilter(EventFilter next) {
+        filtered.ifPresent(FilteredEvents::cancel);
+        filtered = Optional.empty();
+        if (!(next instanceof EventFilter.None)) {
+            Watch scope = next instanceof EventFilter.Revision ? Watch.subtree(top) : watch;
+            FilteredEvents events = new FilteredEvents(next, scope, background, this::publish);
+            events.addAll(all);
+            events.addAll(listed);
+            filtered = Optional.of(events);
+        }
+        refresh();
+        // A paused list changes too, or the filter would seem to do nothing.
+        publish();
+    }
+
+    /**
+     * Returns the link to the revision before an event. It selects the key, or the directory of all keys that the
+     * revision is known to have changed, so that a restore takes a transaction back whole.
+     */
+    public Link.TimeTravel before(ObservedEvent seen) {
+        Event event = seen.event();
+        TreePath key = event.node().path();
+        TreePath common = Stream.of(all.newestFirst(), listed.newestFirst(), state.get().events())
+                .flatMap(List::stream)
+                .filter(other -> other.event().revision() == event.revision())
+                .map(other -> other.event().node().path())
+                .reduce(key, TreePath::commonPath);
+        boolean isMissingBefore = event.isCreate() && common.equals(key);
+        return new Link.TimeTravel(isMissingBefore ? key.parent() : common, event.revision() - 1);
+    }
+
+    /** Lists all events of this key or subtree. */
     public void follow(Watch next) {
         watch = next;
         listed = new EventRing(next);
@@ -111,16 +167,31 @@ public final class EventsViewModel {
         past = new Past.Unavailable(all.isTruncated() ? oldestSeen() : seenSince);
         maxRevisions = EventRing.MAX_EVENTS;
         isPastWanted = true;
+        filter.set("");
         paused.set(false);
         refresh();
     }
 
-    /** Reads the history again, over more revisions. */
+    /** Reads the history again, over more revisions. For a revision, reads it whatever that costs. */
     public void searchFurther() {
+        if (filtered.isPresent()) {
+            searchFurther(filtered.get());
+            return;
+        }
         maxRevisions = past instanceof Past.Skipped ? EventRing.MAX_EVENTS : KeyHistory.nextMaxRevisions(maxRevisions);
         isPastWanted = true;
         paused.set(false);
         refresh();
+    }
+
+    private void searchFurther(FilteredEvents events) {
+        if (events.filter() instanceof EventFilter.Revision(long number)) {
+            pastRevisions.ifPresent(store -> events.readRevision(store, number, RevisionChanges.Effort.ANY));
+        } else {
+            history.ifPresent(keys -> events.searchFurther(keys, KeyHistory.nextMaxRevisions(maxRevisions)));
+        }
+        paused.set(false);
+        show();
     }
 
     /** Applies watch updates. */
@@ -128,6 +199,9 @@ public final class EventsViewModel {
         Instant now = clock.instant();
         boolean isChanged = false;
         for (WatchUpdate update : updates) {
+            if (update instanceof WatchUpdate.Reload || update instanceof WatchUpdate.Narrowed) {
+                filtered.ifPresent(FilteredEvents::noteGap);
+            }
             switch (update) {
                 case WatchUpdate.Changed(Event event) -> isChanged |= add(event, now);
                 case WatchUpdate.Narrowed _ -> {
@@ -172,6 +246,7 @@ public final class EventsViewModel {
 
     /** Cancels any history read in progress. */
     public void close() {
+        filtered.ifPresent(FilteredEvents::cancel);
         reading.cancel();
     }
 
@@ -181,7 +256,8 @@ public final class EventsViewModel {
         }
         ObservedEvent seen = new ObservedEvent(event, Optional.of(now));
         all.add(seen);
-        return listed.add(seen);
+        boolean isListed = listed.add(seen);
+        return filtered.map(events -> events.add(seen)).orElse(isListed);
     }
 
     private Instant oldestSeen() {
@@ -211,18 +287,43 @@ public final class EventsViewModel {
                 show();
             });
         }
+        filtered.ifPresent(this::refresh);
         show();
+    }
+
+    private void refresh(FilteredEvents events) {
+        if (!visible.get()) {
+            events.cancel();
+        } else if (events.filter() instanceof EventFilter.Revision(long number) && events.past().isEmpty()) {
+            pastRevisions.ifPresent(store -> events.readRevision(store, number, RevisionChanges.Effort.CHEAP));
+        }
     }
 
     private void applyHistory(PastKeys.Changes found) {
         listed.addPast(found.changes());
+        filtered.ifPresent(events -> events.addAll(listed));
         past = new Past.Read(found.coverage());
         show();
     }
 
     private void show() {
-        if (visible.get() && !paused.get()) {
-            state.set(new State(watch, listed.newestFirst(), listed.isTruncated(), past));
+        if (!paused.get()) {
+            publish();
         }
+    }
+
+    private void publish() {
+        if (!visible.get()) {
+            return;
+        }
+        if (filtered.isEmpty()) {
+            state.set(new State(watch, listed.newestFirst(), listed.isTruncated(), past, new EventFilter.None(), false));
+            return;
+        }
+        FilteredEvents events = filtered.get();
+        EventRing source = events.filter() instanceof EventFilter.Revision ? all : listed;
+        boolean isPartial = events.past().isEmpty() && source.isTruncated();
+        state.set(new State(
+                watch, events.newestFirst(), events.isTruncated(), events.past().orElse(past), events.filter(), isPartial));
     }
 }

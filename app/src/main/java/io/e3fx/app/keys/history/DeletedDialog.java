@@ -286,17 +286,9 @@ final class DeletedDialog extends PastDialog<Deletions> {
      */
     private void browse() {
         DeletedKey first = selectedOrAllKeys().getFirst();
-        TreePath common = commonPath(first.key(), selectedOrAllKeys().getLast().key());
+        TreePath common = first.key().commonPath(selectedOrAllKeys().getLast().key());
         close();
         travel.accept(common, first.lastRevision());
-    }
-
-    static TreePath commonPath(TreePath first, TreePath second) {
-        TreePath common = first;
-        while (!second.isAtOrBelow(common)) {
-            common = common.parent();
-        }
-        return common;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.e3fx.app.keys.history;
 
+import java.util.function.Consumer;
+import io.e3fx.app.page.Link;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
@@ -37,9 +39,8 @@ public final class HistoryCommands {
      * Registers the commands. Also shows the revision bar at the top of the Keys page while a past revision is
      * displayed.
      */
-    public void register(CommandTable table, BorderPane keysPage) {
-        RevisionBar bar = new RevisionBar(travel, table, page.context().texts());
-        bar.getChildren().add(new LaterChange(page, table));
+    public void register(CommandTable table, BorderPane keysPage, Consumer<Link> follow) {
+        RevisionBar bar = new RevisionBar(travel, table, page.context().texts(), new LaterChange(page, table), follow);
         ObservableValue<Boolean> isPast = cluster.sourceProperty().map(KeySource::isPast);
         page.scope().watch(isPast, isShown -> {
             boolean hadFocus = bar.isFocusWithin();
@@ -111,7 +112,7 @@ public final class HistoryCommands {
 
     private void restore(Plan plan, List<TreePath> paths) {
         TreePath first = paths.getFirst();
-        TreePath path = paths.stream().reduce(first, DeletedDialog::commonPath);
+        TreePath path = paths.stream().reduce(first, TreePath::commonPath);
 
         cluster.readLive();
         operations.run(new TaskLabel(Activity.RESTORE, path.toString()), plan, () -> {});

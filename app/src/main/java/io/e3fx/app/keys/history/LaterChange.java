@@ -43,6 +43,7 @@ final class LaterChange extends HBox {
         link.setId("revision-change");
         link.setMnemonicParsing(false);
         link.setMinWidth(0);
+        setMinWidth(0);
         getChildren().add(link);
         Nodes.show(this, false);
         page.scope().add(reading::cancel);
@@ -81,6 +82,7 @@ final class LaterChange extends HBox {
         if (!node.equals(shown)) {
             shown = node;
             setVisible(false);
+            link.setText("");
             reading.cancel();
             isReading = false;
             refresh();

@@ -1,5 +1,9 @@
 package io.e3fx.app.keys.history;
 
+import javafx.scene.control.Hyperlink;
+import javafx.scene.Node;
+import java.util.function.Consumer;
+import io.e3fx.app.page.Link;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.history.TimeTravelViewModel.State;
 import io.e3fx.app.page.AppCommand;
@@ -32,10 +36,11 @@ final class RevisionBar extends VBox {
     private final Label message = Nodes.paragraph("");
     private final Button searchFurther;
     private final Button oldest;
+    private final Hyperlink changedAt = new Hyperlink();
     private long shownRevision;
     private boolean isUpdating;
 
-    RevisionBar(TimeTravelViewModel model, CommandTable commands, Texts texts) {
+    RevisionBar(TimeTravelViewModel model, CommandTable commands, Texts texts, Node laterChange, Consumer<Link> follow) {
         this.commands = commands;
         ui = new Controls(texts, "revision");
         setId("revision-bar");
@@ -77,7 +82,14 @@ final class RevisionBar extends VBox {
         Button deleted = button("deleted", AppCommand.DELETED);
         HBox changes = new WrappingRow(
                 "control-group", message, ui.id("further", searchFurther), oldest, Nodes.spacer(), deleted, restore);
-        getChildren().addAll(position, changes);
+        ui.id("changes", changedAt).setMnemonicParsing(false);
+        changedAt.setMinWidth(0);
+        changedAt.setTooltip(new Tooltip());
+        changedAt.setOnAction(_ -> {
+            changedAt.setVisited(false);
+            follow.accept(new Link.RevisionEvents(model.stateProperty().get().revision()));
+        });
+        getChildren().addAll(position, changes, Nodes.row("control-group", changedAt, laterChange));
         Nodes.onKey(this, KeyCode.ESCAPE, leave::fire);
         model.stateProperty().subscribe(this::show);
     }
@@ -103,6 +115,9 @@ final class RevisionBar extends VBox {
         }
         age.setText(ui.text("age", state.newest() - state.revision()));
         message.setText(state.message());
+        changedAt.setText(state.changes());
+        changedAt.getTooltip().setText(state.changes());
+        changedAt.setVisible(!state.changes().isEmpty());
         Nodes.show(searchFurther, state.canSearch());
         Nodes.show(oldest, state.isCompacted());
     }

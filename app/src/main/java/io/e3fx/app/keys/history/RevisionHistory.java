@@ -35,12 +35,6 @@ final class RevisionHistory {
     private static final long STEP_REVISIONS = 250;
 
     /**
-     * The threshold for detecting a bulk load or a mass delete. An automatic history read does not go back to a
-     * revision whose key count differs from the current count by more than this number.
-     */
-    private static final int MAX_COUNT_DIFFERENCE = 30_000;
-
-    /**
      * The maximum number of changes that all automatic history reads together may receive. Each read repeats the
      * revisions of the previous one, so a change can count several times.
      */
@@ -123,7 +117,7 @@ final class RevisionHistory {
     private long withoutBulkChange(long known, long wanted, long oldest, long newest)
             throws EtcdException, InterruptedException {
         long keys = count(newest);
-        PastRevisions.Condition isCountNear = revision -> Math.abs(count(revision) - keys) <= MAX_COUNT_DIFFERENCE;
+        PastRevisions.Condition isCountNear = revision -> Math.abs(count(revision) - keys) <= PastRevisions.MAX_COUNT_DIFFERENCE;
         // Check one extra revision, because a history read also receives the revision before the first wanted one.
         long limit = Math.max(oldest, newest - wanted - 1);
         long low = newest - known;

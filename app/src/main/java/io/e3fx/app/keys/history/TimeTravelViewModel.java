@@ -35,8 +35,9 @@ final class TimeTravelViewModel {
      *
      * @param revision the requested revision; 0 outside of time travel
      * @param isShown whether the page displays that revision
+     * @param changes says what changed at that revision, once it is displayed
      */
-    record State(long revision, long oldest, long newest, boolean isShown, String message, boolean canSearch) {
+    record State(long revision, long oldest, long newest, boolean isShown, String message, boolean canSearch, String changes) {
         boolean hasNewer() {
             return revision > 0 && revision < newest;
         }
@@ -58,11 +59,16 @@ final class TimeTravelViewModel {
     private final PastRevisions revisions;
     private final Latest checking;
     private final Latest marking;
+    private final ShownRevisionChanges changesAt;
     private final ReadOnlyObjectWrapper<State> state =
-            new ReadOnlyObjectWrapper<>(new State(0, 1, 1, false, "", false));
+            new ReadOnlyObjectWrapper<>(new State(0, 1, 1, false, "", false, ""));
     private RevisionHistory log;
     private Optional<ChangeMarks> marks = Optional.empty();
     private long revision;
+
+    /** The revision that the user has last typed, or followed a link to. */
+    private long namedRevision;
+
     private long oldest = 1;
     private long newest = 1;
     private String notice = "";
@@ -81,16 +87,11 @@ final class TimeTravelViewModel {
 
         checking = new Latest(page.context().background());
         marking = new Latest(page.context().background());
+        changesAt = new ShownRevisionChanges(page, revisions, () -> publish(notice));
         log = new RevisionHistory(page, this::logUpdated);
         page.scope().add(cluster.sourceProperty().subscribe((_, _) -> sourceChanged()));
         page.scope().add(this::stop);
         cluster.onWatchUpdates(this::accept);
-    }
-
-    /** Parses a revision, or a negative offset from the newest revision. Accepts digit grouping, as in 1,204. */
-    static OptionalLong parse(String typed) {
-        String digits = typed.strip().replaceAll("[,.'\u2019\\h](?=\\d{3}(?!\\d))", "");
-        return digits.matches("-?[1-9]\\d{0,17}") ? OptionalLong.of(Long.parseLong(digits)) : OptionalLong.empty();
     }
 
     ReadOnlyObjectProperty<State> stateProperty() {
@@ -106,7 +107,7 @@ final class TimeTravelViewModel {
     }
 
     void openTyped(String typed) {
-        parse(typed)
+        PastRevisions.parse(typed)
                 .ifPresentOrElse(wanted -> open(wanted, () -> {}), () -> publish(texts.get("revision.number.tooltip")));
     }
 
@@ -165,6 +166,7 @@ final class TimeTravelViewModel {
                 () -> {
                     long asked = wanted > 0 ? wanted : Math.max(1, newest + wanted);
                     revision = Math.clamp(asked, oldest, newest);
+                    namedRevision = delay.isZero() ? revision : 0;
                     notice = asked == revision
                             ? ""
                             : texts.get(asked < oldest ? "travel.compacted" : "travel.future", asked, revision);
@@ -218,6 +220,7 @@ final class TimeTravelViewModel {
         revision = 0;
         checking.cancel();
         marking.cancel();
+        changesAt.cancel();
         resetLog();
     }
 
@@ -305,7 +308,8 @@ final class TimeTravelViewModel {
                         notice,
                         isNarrowed ? texts.get("travel.narrowed") : "",
                         canSearch ? whyUnknown() : summary(isShown));
-        state.set(new State(revision, oldest, newest, isShown, message, canSearch));
+        changesAt.update(isShown ? revision : 0, log, revision == namedRevision);
+        state.set(new State(revision, oldest, newest, isShown, message, canSearch, changesAt.text()));
     }
 
     private String whyUnknown() {

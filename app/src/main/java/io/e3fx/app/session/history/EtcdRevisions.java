@@ -1,5 +1,6 @@
 package io.e3fx.app.session.history;
 
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
@@ -21,6 +22,12 @@ public record EtcdRevisions(V3Client client, Function<V3Client, KeyAccess> keys)
     @Override
     public KeyAccess keysAt(long revision) {
         return keys.apply(client.at(revision));
+    }
+
+    @Override
+    public RevisionChanges changesAt(TreePath top, long revision, RevisionChanges.Effort effort)
+            throws EtcdException, InterruptedException {
+        return new RevisionReader(this, top, revision).read(effort);
     }
 
     private boolean isReadable(long revision) throws EtcdException, InterruptedException {

@@ -1,5 +1,6 @@
 package io.e3fx.app.session.history;
 
+import java.util.function.Predicate;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyHistory;
@@ -117,9 +118,19 @@ public final class PastKeys {
 
     /** Returns all changes to a key or directory, without previous values. */
     public Changes changes(Watch watch, long maxRevisions) throws EtcdException, InterruptedException {
+        return changes(watch, maxRevisions, _ -> true);
+    }
+
+    /** Returns only the wanted changes, so that the others do not count towards the limit. */
+    public Changes changes(Watch watch, long maxRevisions, Predicate<Event> isWanted)
+            throws EtcdException, InterruptedException {
         Newest newest = new Newest();
-        return newest.toChanges(
-                new PastKeys(keys, history.withoutPreviousValues()).read(watch, maxRevisions, newest::add));
+        Coverage coverage = new PastKeys(keys, history.withoutPreviousValues()).read(watch, maxRevisions, event -> {
+            if (isWanted.test(event)) {
+                newest.add(event);
+            }
+        });
+        return newest.toChanges(coverage);
     }
 
     /**

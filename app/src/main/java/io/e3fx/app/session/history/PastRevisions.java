@@ -1,10 +1,24 @@
 package io.e3fx.app.session.history;
 
+import java.util.OptionalLong;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyAccess;
 
 /** The keys as they were at earlier revisions. Thread-safe. */
 public interface PastRevisions {
+
+    /**
+     * The threshold for detecting a bulk load or a mass delete. A history read that the user has not asked for avoids
+     * revisions whose key counts differ by more than this number.
+     */
+    int MAX_COUNT_DIFFERENCE = 30_000;
+
+    /** Parses a revision, or a negative offset from the newest revision. Accepts digit grouping, as in 1,204. */
+    static OptionalLong parse(String typed) {
+        String digits = typed.strip().replaceAll("[,.'\u2019\\h](?=\\d{3}(?!\\d))", "");
+        return digits.matches("-?[1-9]\\d{0,17}") ? OptionalLong.of(Long.parseLong(digits)) : OptionalLong.empty();
+    }
 
     interface Condition {
         boolean holdsAt(long revision) throws EtcdException, InterruptedException;
@@ -38,4 +52,8 @@ public interface PastRevisions {
      * not available. They report lease IDs but no TTLs.
      */
     KeyAccess keysAt(long revision);
+
+    /** Finds out what a revision, which must be positive, changed at or below a path. Blocks. */
+    RevisionChanges changesAt(TreePath top, long revision, RevisionChanges.Effort effort)
+            throws EtcdException, InterruptedException;
 }

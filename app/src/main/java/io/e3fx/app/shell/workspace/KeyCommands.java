@@ -1,5 +1,6 @@
 package io.e3fx.app.shell.workspace;
 
+import java.util.function.Consumer;
 import io.e3fx.app.keys.browser.DirectoryView;
 import io.e3fx.app.keys.editor.EditorActions;
 import io.e3fx.app.keys.history.HistoryCommands;
@@ -51,9 +52,9 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     }
 
     /** Registers the commands. {@code focusValue} focuses the editor, which is built after these commands. */
-    void register(CommandTable table, BorderPane keysPage, Runnable focusValue) {
+    void register(CommandTable table, BorderPane keysPage, Runnable focusValue, Consumer<Link> follow) {
         this.focusValue = focusValue;
-        history.ifPresent(commands -> commands.register(table, keysPage));
+        history.ifPresent(commands -> commands.register(table, keysPage, follow));
         new CopyCommands(page).register(table);
         SaveAllDialog.register(table, page, operations);
         table.on(AppCommand.NEW_KEY, () -> newKey(cluster.selectedDirectory()))

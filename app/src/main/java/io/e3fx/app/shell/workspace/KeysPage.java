@@ -181,7 +181,7 @@ final class KeysPage implements AutoCloseable {
     /** Registers the page's commands, and returns what holds those that have to wait for a key. */
     TypeAhead register(PagesHost host) {
         connectSearch(host);
-        keyCommands.register(commands, frame, center::focusValue);
+        keyCommands.register(commands, frame, center::focusValue, panes::follow);
         panes.onLink(Link.TimeTravel.class, link -> {
             panes.showKeys();
             keyCommands.travel(link);

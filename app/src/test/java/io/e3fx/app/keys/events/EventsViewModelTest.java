@@ -59,7 +59,7 @@ class EventsViewModelTest {
 
     @Test
     void withoutHistoryShowsAlreadyReceivedEventsForNewPath() {
-        EventsViewModel model = new EventsViewModel(TreePath.ROOT, Optional.empty(), background, kit.clock());
+        EventsViewModel model = new EventsViewModel(TreePath.ROOT, Optional.empty(), Optional.empty(), background, kit.clock());
         model.visibleProperty().set(true);
         kit.clock().advance(Duration.ofSeconds(10));
         Instant reloaded = kit.clock().instant();
@@ -102,7 +102,7 @@ class EventsViewModelTest {
             history.stream().map(Event::toWriteEvent).forEach(sink);
             return COVERAGE;
         });
-        return new EventsViewModel(TreePath.ROOT, Optional.of(past), background, kit.clock());
+        return new EventsViewModel(TreePath.ROOT, Optional.of(past), Optional.empty(), background, kit.clock());
     }
 
     private static List<String> keys(EventsViewModel model) {

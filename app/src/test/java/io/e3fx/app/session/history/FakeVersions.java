@@ -1,5 +1,6 @@
 package io.e3fx.app.session.history;
 
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
@@ -42,6 +43,11 @@ public final class FakeVersions implements PastRevisions {
 
     void compact(long revision) {
         compacted = revision;
+    }
+
+    @Override
+    public RevisionChanges changesAt(TreePath top, long revision, RevisionChanges.Effort effort) {
+        throw new UnsupportedOperationException("has only the versions of one key");
     }
 
     @Override

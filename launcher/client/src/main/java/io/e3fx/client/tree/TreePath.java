@@ -175,6 +175,15 @@ public record TreePath(Bytes bytes, char separator, boolean isOwnKey) implements
                 && (bytes.size() == end || bytes.has(end, separator));
     }
 
+    /** Returns the deepest path that both paths are at or below. */
+    public TreePath commonPath(TreePath other) {
+        TreePath common = this;
+        while (!other.isAtOrBelow(common)) {
+            common = common.parent();
+        }
+        return common;
+    }
+
     /** The bytes after the last separator. */
     public Bytes name() {
         return bytes.slice(bytes.lastIndexOf(separator) + 1, bytes.size());

@@ -180,6 +180,24 @@ public final class V3Client implements ClusterClient, KeyHistory {
                 readChanges(key, below, maxRevisions, /* wantsPrevious= */ false, sink);
     }
 
+    /**
+     * Reads the changes of one revision, without previous values. The revision must exist. etcd scans all later
+     * revisions too, but sends only the first batch of them.
+     *
+     * @param below a prefix range whose changes are also read; the prefix must start with {@code key}
+     */
+    public Coverage readRevision(Key key, KeyRange below, long revision, Consumer<? super WriteEvent> sink)
+            throws EtcdException, InterruptedException {
+        Reply<?> now = calls.call(V3Method.RANGE, calls.probeRequest());
+        Consumer<WriteEvent> ofRevision = change -> {
+            if (change.node().modRevision() == revision) {
+                sink.accept(change);
+            }
+        };
+        return new PastChanges(calls.via(now.endpoint()), key, revision, 1, /* wantsPrevious= */ false, ofRevision)
+                .read(Optional.of(ByteRange.of(below)));
+    }
+
     private Coverage readChanges(
             Key key,
             Optional<KeyRange> below,

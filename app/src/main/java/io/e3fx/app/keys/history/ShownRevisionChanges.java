@@ -1,0 +1,92 @@
+package io.e3fx.app.keys.history;
+
+import io.e3fx.app.page.Page;
+import io.e3fx.app.page.RevisionTexts;
+import io.e3fx.app.session.history.PastRevisions;
+import io.e3fx.app.session.history.RevisionChanges;
+import io.e3fx.app.session.history.RevisionTally;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.client.kv.KeyHistory.Coverage;
+import io.e3fx.client.tree.TreePath;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds out what changed at the revision that time travel shows. Confined to the FX thread. */
+final class ShownRevisionChanges {
+    private final Page page;
+    private final PastRevisions revisions;
+    private final Latest reading;
+    private final Runnable updated;
+    private long revision;
+    private boolean hasRead;
+    private Optional<RevisionChanges> changes = Optional.empty();
+
+    ShownRevisionChanges(Page page, PastRevisions revisions, Runnable updated) {
+        this.page = page;
+        this.revisions = revisions;
+        this.updated = updated;
+        reading = new Latest(page.context().background());
+    }
+
+    /**
+     * Takes the changes from the log if it has them, and otherwise reads them once.
+     *
+     * @param shown 0 if no revision is shown
+     * @param isNamed whether the user has asked for exactly this revision. One that the slider passes is read only if
+     *     the log ends just after it
+     */
+    void update(long shown, RevisionHistory log, boolean isNamed) {
+        if (shown != revision) {
+            reading.cancel();
+            revision = shown;
+            hasRead = false;
+            changes = Optional.empty();
+        }
+        boolean isKnown = changes.filter(known -> !known.isSkipped()).isPresent();
+        if (shown == 0 || isKnown) {
+            return;
+        }
+        Optional<Coverage> coverage = log.coverage().filter(read -> covers(read, shown));
+        if (coverage.isPresent()) {
+            reading.cancel();
+            RevisionTally tally = new RevisionTally();
+            log.changes().stream().filter(change -> change.revision() == shown).forEach(tally::accept);
+            changes = Optional.of(new RevisionChanges.Found(
+                    List.of(), tally.groups(), coverage.get().isConfirmed()));
+        } else if (!hasRead && !log.isReading() && (isNamed || log.hasChangesAfter(shown))) {
+            read(shown);
+        }
+    }
+
+    /** The log's later changes come from the page's watch, which may lag or be narrowed. */
+    private static boolean covers(Coverage read, long shown) {
+        return read.firstRevision() <= shown && shown <= read.lastRevision();
+    }
+
+    private void read(long shown) {
+        hasRead = true;
+        TreePath top = page.cluster().keys().top();
+        reading.request(
+                () -> revisions.changesAt(top, shown, RevisionChanges.Effort.CHEAP),
+                found -> {
+                    changes = Optional.of(found);
+                    updated.run();
+                },
+                // The link remains, and leads to a pane that reads again and reports a failure.
+                _ -> {});
+    }
+
+    /** Returns the text of the link to the revision's events; empty if no revision is shown. */
+    String text() {
+        if (revision == 0) {
+            return "";
+        }
+        return changes.map(known -> RevisionTexts.describe(revision, known, page.context().texts()))
+                .orElseGet(() -> page.text("changedAt.show", revision));
+    }
+
+    void cancel() {
+        reading.cancel();
+        revision = 0;
+    }
+}

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.events;
 
+import io.e3fx.app.ui.RowClicks;
 import io.e3fx.app.page.Link;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Table;
@@ -23,6 +24,7 @@ final class EventMenu {
     private final Function<ObservedEvent, Link> target;
     private final Consumer<Link> follow;
     private final ContextMenu menu = new ContextMenu();
+    private boolean isPressOnRow;
 
     EventMenu(Table<ObservedEvent> table, String label, Function<ObservedEvent, Link> target, Consumer<Link> follow) {
         this.table = table;
@@ -31,8 +33,9 @@ final class EventMenu {
         this.follow = follow;
     }
 
-    void install() {
-        table.setOnContextMenuRequested(this::requested);
+    /** Listens on the whole pane, because the press opens the diff, which may then be under the pointer. */
+    void install(Node pane) {
+        pane.addEventFilter(ContextMenuEvent.CONTEXT_MENU_REQUESTED, this::requested);
         // JavaFX does not turn these keys into a request on every system.
         table.addEventFilter(KeyEvent.KEY_PRESSED, press -> {
             boolean isShiftF10 = press.getCode() == KeyCode.F10 && press.isShiftDown();
@@ -41,18 +44,18 @@ final class EventMenu {
                 showAtSelection();
             }
         });
-        table.addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> menu.hide());
+        pane.addEventFilter(MouseEvent.MOUSE_PRESSED, press -> {
+            menu.hide();
+            isPressOnRow = RowClicks.item(press).isPresent();
+        });
     }
 
     private void requested(ContextMenuEvent request) {
-        request.consume();
-        if (request.isKeyboardTrigger()) {
+        if (request.isKeyboardTrigger() && table.isFocused()) {
+            request.consume();
             showAtSelection();
-            return;
-        }
-        boolean isOnRow = Stream.iterate(request.getPickResult().getIntersectedNode(), Objects::nonNull, Node::getParent)
-                .anyMatch(node -> node instanceof TableRow<?> row && !row.isEmpty());
-        if (isOnRow) {
+        } else if (!request.isKeyboardTrigger() && isPressOnRow) {
+            request.consume();
             show(request.getScreenX(), request.getScreenY());
         }
     }

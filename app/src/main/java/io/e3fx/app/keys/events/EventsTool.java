@@ -136,7 +136,7 @@ public final class EventsTool implements Tool {
             openPane.run();
         });
         if (cluster.session().pastRevisions().isPresent()) {
-            new EventMenu(view.table(), page.text("directoryHistory.browse"), model::before, panes::follow).install();
+            new EventMenu(view.table(), page.text("directoryHistory.browse"), model::before, panes::follow).install(view);
         }
         commands.on(OPEN, () -> {
                     followSelected();

@@ -102,7 +102,7 @@ final class EventsView extends BorderPane {
         filter.textProperty().bindBidirectional(model.filterProperty());
         Nodes.onKey(filter, KeyCode.DOWN, this::focusRows);
         filter.setOnAction(_ -> focusRows());
-        HBox bar = new WrappingRow("tool-head", scopeLabel, filter, Nodes.spacer(), past, ui.id("further", searchFurther));
+        HBox bar = new WrappingRow("tool-head", filter, scopeLabel, Nodes.spacer(), past, ui.id("further", searchFurther));
         bar.getChildren().addAll(buttons);
         setTop(bar);
         comparison.setMinSize(0, 0);

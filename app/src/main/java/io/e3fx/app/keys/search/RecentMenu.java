@@ -28,19 +28,20 @@ final class RecentMenu {
         this.texts = texts;
         this.form = form;
         String name = Shortcuts.label(texts, texts.get("search.recent"), "Up");
-        button = Nodes.iconButton(Icon.CHEVRON_DOWN, name, this::toggle, Styles.SMALL, "clear");
+        button = Nodes.iconButton(Icon.CHEVRON_DOWN, name, this::open, Styles.SMALL, "clear");
         button.setId("search-recent");
         button.setFocusTraversable(false);
         Nodes.show(button, false);
-        // A menu stays open after a click on its owner.
-        form.field().addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> {
-            if (!button.isPressed()) {
+        // A menu stays open after a click on its owner. The button must not open it again.
+        form.field().addEventFilter(MouseEvent.MOUSE_PRESSED, press -> {
+            if (menu.isShowing()) {
                 menu.hide();
+                press.consume();
             }
         });
-        form.field().textProperty().subscribe((_, text) -> {
+        form.field().textProperty().subscribe((before, text) -> {
             menu.hide();
-            if (text.isEmpty()) {
+            if (!text.startsWith(before)) {
                 searches.settle();
             }
         });
@@ -62,10 +63,6 @@ final class RecentMenu {
         showButton();
     }
 
-    void settle() {
-        searches.settle();
-    }
-
     /** Opens the list at the newest search that the form does not have already, so that Enter runs it. */
     void open() {
         List<Entry> entries = searches.list();
@@ -83,14 +80,6 @@ final class RecentMenu {
         Node row = menu.getItems().get(skipsFirst ? 1 : 0).getStyleableNode();
         if (row != null) {
             row.requestFocus();
-        }
-    }
-
-    private void toggle() {
-        if (menu.isShowing()) {
-            menu.hide();
-        } else {
-            open();
         }
     }
 

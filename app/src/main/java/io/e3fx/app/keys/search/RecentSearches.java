@@ -13,7 +13,7 @@ final class RecentSearches {
 
     private final List<Entry> entries = new ArrayList<>();
 
-    /** The search that ran because an option was changed. It may only be a step on the way to another one. */
+    /** The latest search, while it may only be a step on the way to another one. */
     private Optional<Entry> tentative = Optional.empty();
 
     /** Returns the searches, newest first. */

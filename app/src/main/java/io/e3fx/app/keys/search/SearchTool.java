@@ -294,9 +294,8 @@ public final class SearchTool {
     /** Text that was only typed counts as a search if it has found something. */
     private void rememberFinished() {
         if (hasSearched() && !list().getItems().isEmpty()) {
-            recent.add();
+            recent.addTentative();
         }
-        recent.settle();
     }
 
     private void followUp(KeyEvent key) {

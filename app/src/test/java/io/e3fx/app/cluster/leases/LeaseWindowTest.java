@@ -409,10 +409,12 @@ class LeaseWindowTest extends KitWindow {
         driver.expect("the next expiry first", () -> expiringKeys().equals(List.of("/session/300", "/session/900")));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.press(KeyCode.DOWN);
+        driver.click("#search-actions");
         driver.click("#search-extend");
         confirm.run();
         driver.expect(
                 "the TTL is extended by an hour", () -> expiringKeys().equals(List.of("/session/900", "/session/300")));
+        driver.click("#search-actions");
         driver.click("#search-keep");
         driver.expect("no expiry", () -> expiringKeys().equals(List.of("/session/900")));
         driver.expect("the line shows no expiry", () -> timeLeft().equals("No expiry"));

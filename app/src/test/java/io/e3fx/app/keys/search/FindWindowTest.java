@@ -2,6 +2,10 @@ package io.e3fx.app.keys.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Comparator;
+import io.e3fx.app.Driver;
+import javafx.scene.layout.Region;
 import io.e3fx.app.KitWindow;
 import io.e3fx.app.LayoutCheck;
 import io.e3fx.app.Screenshots;
@@ -80,13 +84,12 @@ class FindWindowTest extends KitWindow {
         driver.press(KeyCode.SHORTCUT, KeyCode.C);
         assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
                 .isEqualTo("/app/one\n/app/two");
-        driver.robot()
-                .interact(() ->
-                        driver.robot().lookup("#search-copy").queryButton().fire());
+        driver.click("#search-actions");
+        driver.click("#search-copy");
         assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
                 .isEqualTo("/app/one\tport=1\n/app/two\tport=2");
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
-        driver.press(KeyCode.DELETE);
+        driver.click("#search-delete");
         driver.click("#dialog-action");
         driver.advance(Duration.ofSeconds(1));
         assertThat(get("/app/one") + get("/app/two") + get("/web/port")).isEqualTo("3");
@@ -124,6 +127,38 @@ class FindWindowTest extends KitWindow {
         type("/app/two");
         driver.press(KeyCode.ENTER);
         driver.expect("the key", () -> driver.value().equals("port=2"));
+    }
+
+    @Test
+    void resultsHaveOneHeightAndTheirActionsAppearWithASelection() {
+        put("top-o", "at the root");
+        put("/dir-o/a", "");
+        for (int i = 0; i < 40; i++) {
+            put("/app/o" + i, "");
+        }
+        driver.choose(SearchTool.OPEN);
+        type("-o");
+        assertThat(shownCells()).hasSize(2).extracting(Region::getHeight).containsOnly(shownCells().getFirst().getHeight());
+        assertThat(shownCells()).allMatch(cell -> cell.getGraphic().prefHeight(-1) <= cell.getHeight(), "both lines fit");
+        driver.choose(SearchTool.OPEN);
+        type("o");
+        assertThat(driver.showsPartly("selected")).isFalse();
+        assertThat(driver.isUsable("#search-actions")).isFalse();
+
+        Hit last = shownCells().get(shownCells().size() - 2).getItem();
+        driver.robot().clickOn(shownCells().get(shownCells().size() - 2));
+        driver.expect("the row", () -> driver.shows("1 selected") && driver.isUsable("#search-time"));
+        assertThat(shownCells()).extracting(HitCell::getItem).contains(last);
+        driver.press(KeyCode.SHIFT, KeyCode.UP);
+        driver.expect("the count", () -> driver.shows("2 selected"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+    }
+
+    private List<HitCell> shownCells() {
+        return FxExtension.onFx(() -> driver.robot().lookup("#search-results .list-cell").queryAllAs(HitCell.class).stream()
+                .filter(cell -> Driver.isShown(cell) && !cell.isEmpty())
+                .sorted(Comparator.comparingInt(HitCell::getIndex))
+                .toList());
     }
 
     @Test

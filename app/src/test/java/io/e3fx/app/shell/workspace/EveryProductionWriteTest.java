@@ -4,6 +4,8 @@ import static io.e3fx.app.shell.workspace.ProductionUser.Outcome.ASKED;
 import static io.e3fx.app.shell.workspace.ProductionUser.Outcome.TYPED_WORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.MenuButton;
 import io.e3fx.app.Driver;
 import io.e3fx.app.KitWindow;
 import io.e3fx.app.ReceivedChange;
@@ -191,8 +193,8 @@ class EveryProductionWriteTest extends KitWindow {
         driver.choose(SearchTool.EXPIRING);
         driver.advance(Duration.ofSeconds(1));
         driver.press(KeyCode.DOWN);
-        control("#search-extend", ASKED);
-        control("#search-keep", ASKED);
+        item("#search-actions", "search-extend", ASKED);
+        item("#search-actions", "search-keep", ASKED);
         driver.click("#search-close");
 
         driver.open("leases");
@@ -330,6 +332,14 @@ class EveryProductionWriteTest extends KitWindow {
         driver.expect(query, () -> driver.isUsable(query));
         ButtonBase button = (ButtonBase) driver.usable(query).orElseThrow();
         action(query, expected, () -> driver.robot().interact(button::fire));
+    }
+
+    private void item(String menu, String id, Outcome expected) {
+        driver.expect(menu, () -> driver.isUsable(menu));
+        MenuItem item = ((MenuButton) driver.usable(menu).orElseThrow())
+                .getItems().stream().filter(each -> id.equals(each.getId())).findFirst().orElseThrow();
+        driver.expect(id, () -> item.isVisible() && !item.isDisable());
+        action(id, expected, () -> driver.robot().interact(item::fire));
     }
 
     private void action(String what, Outcome expected, Runnable start) {

@@ -1,17 +1,14 @@
 package io.e3fx.app.keys.events;
 
-import io.e3fx.app.ui.RowClicks;
 import io.e3fx.app.page.Link;
 import io.e3fx.app.ui.Nodes;
+import io.e3fx.app.ui.RowClicks;
 import io.e3fx.app.ui.Table;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
-import javafx.scene.control.TableRow;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;

@@ -47,7 +47,8 @@ record EventNotes(Page page) {
             case Past.Read _ when state.isTruncated() -> Optional.empty();
             case Past.Read _ when state.isFilterPartial() -> Optional.of(page.text("past.further"));
             case Past.Read(var coverage) when coverage.isExhaustive() -> Optional.empty();
-            case Past.Read(var coverage) -> Optional.of(CoverageTexts.action(coverage, page.context().texts()));
+            case Past.Read(var coverage) ->
+                Optional.of(CoverageTexts.action(coverage, page.context().texts()));
             case Past.Skipped(boolean isOngoing) -> read.filter(_ -> !isOngoing);
             case Past.OfRevision(long _, RevisionChanges changes) -> read.filter(_ -> mayHaveMore(changes));
             case Past.Failed _ -> read.filter(_ -> !(state.filter() instanceof EventFilter.None));
@@ -64,7 +65,8 @@ record EventNotes(Page page) {
             case Past.Unavailable(var since) -> page.text("events.since", Texts.time(since));
             case Past.Skipped(var isOngoing) -> page.text(isOngoing ? "events.narrowed" : "events.skipped");
             case Past.Reading _ -> page.text("past.reading");
-            case Past.Read(var coverage) -> CoverageTexts.message(coverage, page.context().texts());
+            case Past.Read(var coverage) ->
+                CoverageTexts.message(coverage, page.context().texts());
             case Past.OfRevision(long revision, RevisionChanges changes) ->
                 revisionNote(revision, changes, state.events().size());
             case Past.Failed(var problem) -> page.describe(problem);

@@ -68,7 +68,11 @@ public final class EventsTool implements Tool {
         cluster = page.cluster();
         PageContext context = page.context();
         model = new EventsViewModel(
-                cluster.keys().top(), cluster.session().past(), cluster.session().pastRevisions(), context.background(), context.clock());
+                cluster.keys().top(),
+                cluster.session().past(),
+                cluster.session().pastRevisions(),
+                context.background(),
+                context.clock());
         // Update the event list in the next pulse. Updating it together with the key tree would cause one long UI stall
         // during a burst of changes.
         cluster.onWatchUpdates(updates -> context.background().mailbox().post(() -> model.accept(updates)));
@@ -136,7 +140,8 @@ public final class EventsTool implements Tool {
             openPane.run();
         });
         if (cluster.session().pastRevisions().isPresent()) {
-            new EventMenu(view.table(), page.text("directoryHistory.browse"), model::before, panes::follow).install(view);
+            new EventMenu(view.table(), page.text("directoryHistory.browse"), model::before, panes::follow)
+                    .install(view);
         }
         commands.on(OPEN, () -> {
                     followSelected();

@@ -1,9 +1,6 @@
 package io.e3fx.app.keys.events;
 
-import javafx.scene.control.TextField;
-import javafx.scene.input.KeyCode;
 import io.e3fx.app.keys.tree.TreeEntry;
-import io.e3fx.app.page.CoverageTexts;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.ui.Controls;
@@ -23,7 +20,6 @@ import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
-import io.e3fx.client.tree.Watch;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.kubernetes.EncryptionKeys;
@@ -36,7 +32,9 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.SplitPane;
+import javafx.scene.control.TextField;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyCode;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
@@ -102,7 +100,8 @@ final class EventsView extends BorderPane {
         filter.textProperty().bindBidirectional(model.filterProperty());
         Nodes.onKey(filter, KeyCode.DOWN, this::focusRows);
         filter.setOnAction(_ -> focusRows());
-        HBox bar = new WrappingRow("tool-head", filter, scopeLabel, Nodes.spacer(), past, ui.id("further", searchFurther));
+        HBox bar =
+                new WrappingRow("tool-head", filter, scopeLabel, Nodes.spacer(), past, ui.id("further", searchFurther));
         bar.getChildren().addAll(buttons);
         setTop(bar);
         comparison.setMinSize(0, 0);

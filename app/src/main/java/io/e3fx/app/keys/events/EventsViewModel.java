@@ -1,12 +1,9 @@
 package io.e3fx.app.keys.events;
 
 import io.e3fx.app.page.Link;
+import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.history.PastRevisions;
 import io.e3fx.app.session.history.RevisionChanges;
-import java.util.stream.Stream;
-import javafx.beans.property.StringProperty;
-import javafx.beans.property.SimpleStringProperty;
-import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
@@ -19,10 +16,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 
 /**
  * The events of a key or subtree. Live events come from the app's shared watch; earlier ones come from the cluster's
@@ -57,7 +57,13 @@ public final class EventsViewModel {
      * @param isTruncated whether older events were dropped because there were too many
      * @param isFilterPartial whether the filter has seen only the latest events, because older ones were dropped before
      */
-    public record State(Watch watch, List<ObservedEvent> events, boolean isTruncated, Past past, EventFilter filter, boolean isFilterPartial) {}
+    public record State(
+            Watch watch,
+            List<ObservedEvent> events,
+            boolean isTruncated,
+            Past past,
+            EventFilter filter,
+            boolean isFilterPartial) {}
 
     private final Optional<PastKeys> history;
     private final Optional<PastRevisions> pastRevisions;
@@ -91,7 +97,12 @@ public final class EventsViewModel {
      * @param history absent if the API has no history
      * @param pastRevisions likewise
      */
-    public EventsViewModel(TreePath top, Optional<PastKeys> history, Optional<PastRevisions> pastRevisions, Background background, InstantSource clock) {
+    public EventsViewModel(
+            TreePath top,
+            Optional<PastKeys> history,
+            Optional<PastRevisions> pastRevisions,
+            Background background,
+            InstantSource clock) {
         this.top = top;
         this.pastRevisions = pastRevisions;
         this.background = background;
@@ -150,7 +161,8 @@ public final class EventsViewModel {
     public Link.TimeTravel before(ObservedEvent seen) {
         Event event = seen.event();
         TreePath key = event.node().path();
-        TreePath common = Stream.of(all.newestFirst(), listed.newestFirst(), state.get().events())
+        TreePath common = Stream.of(
+                        all.newestFirst(), listed.newestFirst(), state.get().events())
                 .flatMap(List::stream)
                 .filter(other -> other.event().revision() == event.revision())
                 .map(other -> other.event().node().path())
@@ -294,7 +306,8 @@ public final class EventsViewModel {
     private void refresh(FilteredEvents events) {
         if (!visible.get()) {
             events.cancel();
-        } else if (events.filter() instanceof EventFilter.Revision(long number) && events.past().isEmpty()) {
+        } else if (events.filter() instanceof EventFilter.Revision(long number)
+                && events.past().isEmpty()) {
             pastRevisions.ifPresent(store -> events.readRevision(store, number, RevisionChanges.Effort.CHEAP));
         }
     }
@@ -317,13 +330,19 @@ public final class EventsViewModel {
             return;
         }
         if (filtered.isEmpty()) {
-            state.set(new State(watch, listed.newestFirst(), listed.isTruncated(), past, new EventFilter.None(), false));
+            state.set(
+                    new State(watch, listed.newestFirst(), listed.isTruncated(), past, new EventFilter.None(), false));
             return;
         }
         FilteredEvents events = filtered.get();
         EventRing source = events.filter() instanceof EventFilter.Revision ? all : listed;
         boolean isPartial = events.past().isEmpty() && source.isTruncated();
         state.set(new State(
-                watch, events.newestFirst(), events.isTruncated(), events.past().orElse(past), events.filter(), isPartial));
+                watch,
+                events.newestFirst(),
+                events.isTruncated(),
+                events.past().orElse(past),
+                events.filter(),
+                isPartial));
     }
 }

@@ -1,10 +1,9 @@
 package io.e3fx.app.keys.history;
 
-import java.util.function.Consumer;
-import io.e3fx.app.page.Link;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeySource;
@@ -15,6 +14,7 @@ import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.layout.BorderPane;
 

@@ -1,20 +1,20 @@
 package io.e3fx.app.keys.history;
 
-import javafx.scene.control.Hyperlink;
-import javafx.scene.Node;
-import java.util.function.Consumer;
-import io.e3fx.app.page.Link;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.history.TimeTravelViewModel.State;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.page.Link;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.WrappingRow;
 import io.e3fx.icons.Icon;
+import java.util.function.Consumer;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
 import javafx.scene.control.TextField;
@@ -40,7 +40,8 @@ final class RevisionBar extends VBox {
     private long shownRevision;
     private boolean isUpdating;
 
-    RevisionBar(TimeTravelViewModel model, CommandTable commands, Texts texts, Node laterChange, Consumer<Link> follow) {
+    RevisionBar(
+            TimeTravelViewModel model, CommandTable commands, Texts texts, Node laterChange, Consumer<Link> follow) {
         this.commands = commands;
         ui = new Controls(texts, "revision");
         setId("revision-bar");

@@ -117,7 +117,8 @@ final class RevisionHistory {
     private long withoutBulkChange(long known, long wanted, long oldest, long newest)
             throws EtcdException, InterruptedException {
         long keys = count(newest);
-        PastRevisions.Condition isCountNear = revision -> Math.abs(count(revision) - keys) <= PastRevisions.MAX_COUNT_DIFFERENCE;
+        PastRevisions.Condition isCountNear =
+                revision -> Math.abs(count(revision) - keys) <= PastRevisions.MAX_COUNT_DIFFERENCE;
         // Check one extra revision, because a history read also receives the revision before the first wanted one.
         long limit = Math.max(oldest, newest - wanted - 1);
         long low = newest - known;

@@ -29,13 +29,12 @@ final class ShownRevisionChanges {
     }
 
     /**
-     * Takes the changes from the log if it has them, and otherwise reads them once.
+     * Takes the changes from the log, or reads them if the log ends just after the revision. An older revision is not
+     * read, because the log has stopped where a scan may become expensive.
      *
      * @param shown 0 if no revision is shown
-     * @param isNamed whether the user has asked for exactly this revision. One that the slider passes is read only if
-     *     the log ends just after it
      */
-    void update(long shown, RevisionHistory log, boolean isNamed) {
+    void update(long shown, long oldest, RevisionHistory log) {
         if (shown != revision) {
             reading.cancel();
             revision = shown;
@@ -53,7 +52,9 @@ final class ShownRevisionChanges {
             log.changes().stream().filter(change -> change.revision() == shown).forEach(tally::accept);
             changes = Optional.of(new RevisionChanges.Found(
                     List.of(), tally.groups(), coverage.get().isConfirmed()));
-        } else if (!hasRead && !log.isReading() && (isNamed || log.hasChangesAfter(shown))) {
+        } else if (shown <= oldest && oldest > 1) {
+            changes = Optional.of(new RevisionChanges.Compacted());
+        } else if (!hasRead && !log.isReading() && log.hasChangesAfter(shown)) {
             read(shown);
         }
     }
@@ -81,7 +82,8 @@ final class ShownRevisionChanges {
         if (revision == 0) {
             return "";
         }
-        return changes.map(known -> RevisionTexts.describe(revision, known, page.context().texts()))
+        return changes.map(known ->
+                        RevisionTexts.describe(revision, known, page.context().texts()))
                 .orElseGet(() -> page.text("changedAt.show", revision));
     }
 

@@ -37,7 +37,14 @@ final class TimeTravelViewModel {
      * @param isShown whether the page displays that revision
      * @param changes says what changed at that revision, once it is displayed
      */
-    record State(long revision, long oldest, long newest, boolean isShown, String message, boolean canSearch, String changes) {
+    record State(
+            long revision,
+            long oldest,
+            long newest,
+            boolean isShown,
+            String message,
+            boolean canSearch,
+            String changes) {
         boolean hasNewer() {
             return revision > 0 && revision < newest;
         }
@@ -65,10 +72,6 @@ final class TimeTravelViewModel {
     private RevisionHistory log;
     private Optional<ChangeMarks> marks = Optional.empty();
     private long revision;
-
-    /** The revision that the user has last typed, or followed a link to. */
-    private long namedRevision;
-
     private long oldest = 1;
     private long newest = 1;
     private String notice = "";
@@ -166,7 +169,6 @@ final class TimeTravelViewModel {
                 () -> {
                     long asked = wanted > 0 ? wanted : Math.max(1, newest + wanted);
                     revision = Math.clamp(asked, oldest, newest);
-                    namedRevision = delay.isZero() ? revision : 0;
                     notice = asked == revision
                             ? ""
                             : texts.get(asked < oldest ? "travel.compacted" : "travel.future", asked, revision);
@@ -308,7 +310,7 @@ final class TimeTravelViewModel {
                         notice,
                         isNarrowed ? texts.get("travel.narrowed") : "",
                         canSearch ? whyUnknown() : summary(isShown));
-        changesAt.update(isShown ? revision : 0, log, revision == namedRevision);
+        changesAt.update(isShown ? revision : 0, oldest, log);
         state.set(new State(revision, oldest, newest, isShown, message, canSearch, changesAt.text()));
     }
 

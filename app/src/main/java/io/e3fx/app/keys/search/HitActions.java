@@ -84,7 +84,10 @@ final class HitActions extends VBox {
     }
 
     private MenuItem ttlItem(String name, TtlRun.Change change, TtlRun.Notice notice) {
-        return item(name, AppCommand.TTL, () -> operations.ttls().change(page.cluster().selection(), change, notice));
+        return item(
+                name,
+                AppCommand.TTL,
+                () -> operations.ttls().change(page.cluster().selection(), change, notice));
     }
 
     /** Copies one line per selected hit, with its key and value excerpt. */

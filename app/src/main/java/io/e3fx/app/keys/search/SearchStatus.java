@@ -1,6 +1,5 @@
 package io.e3fx.app.keys.search;
 
-import java.util.function.Consumer;
 import io.e3fx.app.keys.search.Search.End;
 import io.e3fx.app.keys.search.SearchViewModel.Results;
 import io.e3fx.app.keys.search.SearchViewModel.State;
@@ -9,6 +8,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.client.tree.TreePath;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Insets;
@@ -28,7 +28,13 @@ final class SearchStatus extends VBox {
     private final SearchViewModel model;
     private final SearchForm form;
 
-    SearchStatus(Page page, SearchViewModel model, SearchForm form, Node bookmarkButton, Node replace, Consumer<Trigger> search) {
+    SearchStatus(
+            Page page,
+            SearchViewModel model,
+            SearchForm form,
+            Node bookmarkButton,
+            Node replace,
+            Consumer<Trigger> search) {
         this.page = page;
         this.model = model;
         this.form = form;

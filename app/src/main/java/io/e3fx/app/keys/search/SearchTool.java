@@ -104,7 +104,8 @@ public final class SearchTool {
         form.beforeDiscard(this::rememberFinished);
         view = new SearchView(page, model, form, commands, operations, this::open);
         view.onSelected(_ -> rememberUsed());
-        status = new SearchStatus(page, model, form, bookmarkButton(), view.replaceLink(operations, recent::add), this::search);
+        status = new SearchStatus(
+                page, model, form, bookmarkButton(), view.replaceLink(operations, recent::add), this::search);
         view.setTop(status);
         Nodes.shownWhen(view, model.resultsProperty().map(now -> !(now.state() instanceof State.None)));
         Button clear = Nodes.iconButton(
@@ -115,7 +116,8 @@ public final class SearchTool {
                 "clear");
         clear.setId("search-close");
         clear.setFocusTraversable(false);
-        form.field().setRight(Nodes.row("search-buttons", Nodes.shownWhen(clear, view.visibleProperty()), recent.button()));
+        form.field()
+                .setRight(Nodes.row("search-buttons", Nodes.shownWhen(clear, view.visibleProperty()), recent.button()));
         form.field().addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         form.addEventFilter(KeyEvent.KEY_PRESSED, this::escape);
         view.addEventFilter(KeyEvent.KEY_PRESSED, this::escape);

@@ -1,14 +1,12 @@
 package io.e3fx.app.keys.search;
 
-import io.e3fx.app.ui.NextFrame;
-import javafx.scene.control.Hyperlink;
-import javafx.scene.control.skin.VirtualFlow;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.search.SearchViewModel.State;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.ui.NextFrame;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RowClicks;
 import io.e3fx.app.ui.Shortcuts;
@@ -17,7 +15,6 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
-import io.e3fx.keyspace.tree.TtlRun;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -34,14 +31,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.ListView;
 import javafx.scene.control.MultipleSelectionModel;
 import javafx.scene.control.SelectionMode;
+import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.FlowPane;
 
 /** The list of results. Selecting results sets the page's selection, so that all key commands apply to them. */
 final class SearchView extends BorderPane {
@@ -220,7 +217,8 @@ final class SearchView extends BorderPane {
 
     private void updateReplace(Node link) {
         SearchInput input = form.input();
-        boolean searchesValues = input.place() != Query.Place.NAMES && !input.text().isEmpty();
+        boolean searchesValues =
+                input.place() != Query.Place.NAMES && !input.text().isEmpty();
         boolean hasResults = !list.getItems().isEmpty() && !(model.state() instanceof State.Waiting);
         Nodes.show(link, searchesValues && hasResults && !page.session().isSnapshot());
         List<Hit> hits = selection.isEmpty() ? list.getItems() : selection.getSelectedItems();

@@ -1,10 +1,10 @@
 package io.e3fx.app.session.history;
 
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
 import java.util.function.Function;
 

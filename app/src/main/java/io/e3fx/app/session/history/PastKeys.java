@@ -1,6 +1,5 @@
 package io.e3fx.app.session.history;
 
-import java.util.function.Predicate;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.KeyHistory;
@@ -21,6 +20,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /**
  * Reads the history of keys. Each read searches only the cluster's newest revisions, as many as its

@@ -1,9 +1,9 @@
 package io.e3fx.app.session.history;
 
-import java.util.OptionalLong;
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
+import java.util.OptionalLong;
 
 /** The keys as they were at earlier revisions. Thread-safe. */
 public interface PastRevisions {

@@ -1,6 +1,5 @@
 package io.e3fx.app.shell.workspace;
 
-import java.util.function.Consumer;
 import io.e3fx.app.keys.browser.DirectoryView;
 import io.e3fx.app.keys.editor.EditorActions;
 import io.e3fx.app.keys.history.HistoryCommands;
@@ -29,6 +28,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javafx.scene.layout.BorderPane;
 
 /** The commands on one cluster's keys, with confirmations where needed. Confined to the FX thread. */

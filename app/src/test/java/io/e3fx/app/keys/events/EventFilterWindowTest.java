@@ -2,7 +2,6 @@ package io.e3fx.app.keys.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import javafx.scene.input.ContextMenuEvent;
 import io.e3fx.app.KitWindow;
 import io.e3fx.app.LayoutCheck;
 import io.e3fx.app.page.AppCommand;
@@ -14,6 +13,7 @@ import io.e3fx.client.auth.Accounts;
 import io.e3fx.testkit.SentRequest;
 import java.time.Duration;
 import java.util.List;
+import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +36,8 @@ class EventFilterWindowTest extends KitWindow {
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         openMenu("Changed");
         driver.robot().clickOn(TRAVEL);
-        driver.expect("the old value", () -> shownRevision() == 56 && driver.value().equals("20"));
+        driver.expect(
+                "the old value", () -> shownRevision() == 56 && driver.value().equals("20"));
         driver.click("#revision-restore");
         driver.advance(Duration.ofSeconds(1));
         driver.click("#dialog-action");
@@ -64,7 +65,13 @@ class EventFilterWindowTest extends KitWindow {
         driver.expect("before the delete", () -> shownRevision() == 3);
         driver.expect(
                 "the directory of all deleted keys",
-                () -> driver.workspace().keys().selectedProperty().get().orElseThrow().text().equals("/a"));
+                () -> driver.workspace()
+                        .keys()
+                        .selectedProperty()
+                        .get()
+                        .orElseThrow()
+                        .text()
+                        .equals("/a"));
     }
 
     @Test
@@ -104,13 +111,15 @@ class EventFilterWindowTest extends KitWindow {
         driver.open("events");
 
         filter("2");
-        assertThat(driver.shows("The changes of revision 2 have been compacted.")).isTrue();
+        assertThat(driver.shows("The changes of revision 2 have been compacted."))
+                .isTrue();
         filter("4");
         assertThat(driver.shows("Revision 4 changed no key that you can read.")).isTrue();
         filter("5");
         assertThat(rows()).containsExactly("5 CHANGED /team/a");
         filter("6");
-        assertThat(driver.shows("Revision 6 does not exist yet; the newest is 5.")).isTrue();
+        assertThat(driver.shows("Revision 6 does not exist yet; the newest is 5."))
+                .isTrue();
         put("/team/b", "1");
         driver.expect("the event", () -> rows().size() == 1 && !driver.showsPartly("does not exist yet"));
     }
@@ -125,7 +134,8 @@ class EventFilterWindowTest extends KitWindow {
         var _ = cluster.traffic().takeRequests();
 
         filter("2");
-        assertThat(driver.shows("To list revision 2, etcd must scan 10,000 later ones.")).isTrue();
+        assertThat(driver.shows("To list revision 2, etcd must scan 10,000 later ones."))
+                .isTrue();
         assertThat(cluster.traffic().takeRequests()).noneMatch(SentRequest.named("Watch"));
         driver.click("#events-further");
         driver.expect("the event", () -> rows().equals(List.of("2 CREATED /rare")));
@@ -147,7 +157,8 @@ class EventFilterWindowTest extends KitWindow {
         assertThat(driver.shows(TRAVEL)).isFalse();
         filter("old");
         assertThat(rows()).isEmpty();
-        assertThat(driver.showsPartly("The v2 API does not provide earlier events.")).isTrue();
+        assertThat(driver.showsPartly("The v2 API does not provide earlier events."))
+                .isTrue();
     }
 
     @Test
@@ -163,21 +174,31 @@ class EventFilterWindowTest extends KitWindow {
         driver.expect("the newest", () -> driver.shows("Revision 3,000 changed /noise"));
 
         travelTo("8");
-        assertThat(driver.shows("Revision 8 deleted 5 keys in /jobs")).isTrue();
+        assertThat(driver.shows("Show what revision 8 changed"))
+                .as("too old to read unasked")
+                .isTrue();
         driver.click("#revision-changes");
         driver.advance(Duration.ofSeconds(1));
         assertThat(rows()).hasSize(5).allMatch(row -> row.startsWith("8 DELETED /jobs/"));
 
+        driver.click("#revision-further");
+        driver.advance(Duration.ofSeconds(3));
+        assertThat(driver.shows("Revision 8 deleted 5 keys in /jobs")).isTrue();
+
         cluster.compact(5);
         travelTo("5");
-        assertThat(driver.shows("The changes of revision 5 have been compacted.")).isTrue();
+        assertThat(driver.shows("The changes of revision 5 have been compacted."))
+                .isTrue();
     }
 
     /** The headless robot does not turn a right click into a request for the menu. */
     private void openMenu(String cell) {
         driver.robot().rightClickOn(driver.label(cell));
-        driver.robot().interact(() -> driver.usable("#events-table").orElseThrow()
-                .fireEvent(new ContextMenuEvent(ContextMenuEvent.CONTEXT_MENU_REQUESTED, 0, 0, 200, 200, false, null)));
+        driver.robot()
+                .interact(() -> driver.usable("#events-table")
+                        .orElseThrow()
+                        .fireEvent(new ContextMenuEvent(
+                                ContextMenuEvent.CONTEXT_MENU_REQUESTED, 0, 0, 200, 200, false, null)));
     }
 
     private void travelTo(String revision) {
@@ -205,8 +226,10 @@ class EventFilterWindowTest extends KitWindow {
     }
 
     private List<String> rows() {
-        return FxExtension.onFx(() -> driver.robot().lookup("#events-table").<ObservedEvent>queryTableView().getItems().stream()
-                .map(seen -> seen.event().revision() + " " + seen.kind() + " " + seen.event().node().path())
-                .toList());
+        return FxExtension.onFx(
+                () -> driver.robot().lookup("#events-table").<ObservedEvent>queryTableView().getItems().stream()
+                        .map(seen -> seen.event().revision() + " " + seen.kind() + " "
+                                + seen.event().node().path())
+                        .toList());
     }
 }

@@ -59,7 +59,8 @@ class EventsViewModelTest {
 
     @Test
     void withoutHistoryShowsAlreadyReceivedEventsForNewPath() {
-        EventsViewModel model = new EventsViewModel(TreePath.ROOT, Optional.empty(), Optional.empty(), background, kit.clock());
+        EventsViewModel model =
+                new EventsViewModel(TreePath.ROOT, Optional.empty(), Optional.empty(), background, kit.clock());
         model.visibleProperty().set(true);
         kit.clock().advance(Duration.ofSeconds(10));
         Instant reloaded = kit.clock().instant();

@@ -2,10 +2,7 @@ package io.e3fx.app.keys.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.Comparator;
 import io.e3fx.app.Driver;
-import javafx.scene.layout.Region;
 import io.e3fx.app.KitWindow;
 import io.e3fx.app.LayoutCheck;
 import io.e3fx.app.Screenshots;
@@ -19,8 +16,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -138,8 +138,12 @@ class FindWindowTest extends KitWindow {
         }
         driver.choose(SearchTool.OPEN);
         type("-o");
-        assertThat(shownCells()).hasSize(2).extracting(Region::getHeight).containsOnly(shownCells().getFirst().getHeight());
-        assertThat(shownCells()).allMatch(cell -> cell.getGraphic().prefHeight(-1) <= cell.getHeight(), "both lines fit");
+        assertThat(shownCells())
+                .hasSize(2)
+                .extracting(Region::getHeight)
+                .containsOnly(shownCells().getFirst().getHeight());
+        assertThat(shownCells())
+                .allMatch(cell -> cell.getGraphic().prefHeight(-1) <= cell.getHeight(), "both lines fit");
         driver.choose(SearchTool.OPEN);
         type("o");
         assertThat(driver.showsPartly("selected")).isFalse();
@@ -155,10 +159,11 @@ class FindWindowTest extends KitWindow {
     }
 
     private List<HitCell> shownCells() {
-        return FxExtension.onFx(() -> driver.robot().lookup("#search-results .list-cell").queryAllAs(HitCell.class).stream()
-                .filter(cell -> Driver.isShown(cell) && !cell.isEmpty())
-                .sorted(Comparator.comparingInt(HitCell::getIndex))
-                .toList());
+        return FxExtension.onFx(
+                () -> driver.robot().lookup("#search-results .list-cell").queryAllAs(HitCell.class).stream()
+                        .filter(cell -> Driver.isShown(cell) && !cell.isEmpty())
+                        .sorted(Comparator.comparingInt(HitCell::getIndex))
+                        .toList());
     }
 
     @Test

@@ -170,7 +170,8 @@ class RecentSearchWindowTest extends KitWindow {
         restart(() -> {
             try (Stream<Path> files = Files.walk(home)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).doesNotContain("s3cret");
+                    assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
+                            .doesNotContain("s3cret");
                 }
             }
         });
@@ -183,8 +184,8 @@ class RecentSearchWindowTest extends KitWindow {
     }
 
     private String text() {
-        return FxExtension.onFx(
-                () -> driver.robot().lookup("#search-words").queryTextInputControl().getText());
+        return FxExtension.onFx(() ->
+                driver.robot().lookup("#search-words").queryTextInputControl().getText());
     }
 
     /** The items of the open menu. */

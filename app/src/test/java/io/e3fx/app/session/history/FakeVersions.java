@@ -1,6 +1,5 @@
 package io.e3fx.app.session.history;
 
-import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
@@ -9,6 +8,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;

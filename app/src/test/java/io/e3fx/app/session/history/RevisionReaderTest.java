@@ -38,7 +38,10 @@ class RevisionReaderTest {
         assertThat(read(deleted, Effort.ANY)).isInstanceOfSatisfying(RevisionChanges.Found.class, found -> {
             assertThat(found.count()).isEqualTo(keys);
             assertThat(found.first()).hasSize(1_000);
-            assertThat(found.groups()).singleElement().extracting(RevisionTally.Group::common).isEqualTo(TreePath.of("/jobs"));
+            assertThat(found.groups())
+                    .singleElement()
+                    .extracting(RevisionTally.Group::common)
+                    .isEqualTo(TreePath.of("/jobs"));
         });
     }
 
@@ -60,6 +63,7 @@ class RevisionReaderTest {
     }
 
     private RevisionChanges read(long revision, Effort effort) throws Exception {
-        return kit.clock().call(() -> new EtcdRevisions(client, V3Client::keys).changesAt(TreePath.ROOT, revision, effort));
+        return kit.clock()
+                .call(() -> new EtcdRevisions(client, V3Client::keys).changesAt(TreePath.ROOT, revision, effort));
     }
 }

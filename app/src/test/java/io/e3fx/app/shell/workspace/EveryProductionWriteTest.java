@@ -4,8 +4,6 @@ import static io.e3fx.app.shell.workspace.ProductionUser.Outcome.ASKED;
 import static io.e3fx.app.shell.workspace.ProductionUser.Outcome.TYPED_WORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import javafx.scene.control.MenuItem;
-import javafx.scene.control.MenuButton;
 import io.e3fx.app.Driver;
 import io.e3fx.app.KitWindow;
 import io.e3fx.app.ReceivedChange;
@@ -35,6 +33,8 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.TableView;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.DataFormat;
@@ -337,7 +337,10 @@ class EveryProductionWriteTest extends KitWindow {
     private void item(String menu, String id, Outcome expected) {
         driver.expect(menu, () -> driver.isUsable(menu));
         MenuItem item = ((MenuButton) driver.usable(menu).orElseThrow())
-                .getItems().stream().filter(each -> id.equals(each.getId())).findFirst().orElseThrow();
+                .getItems().stream()
+                        .filter(each -> id.equals(each.getId()))
+                        .findFirst()
+                        .orElseThrow();
         driver.expect(id, () -> item.isVisible() && !item.isDisable());
         action(id, expected, () -> driver.robot().interact(item::fire));
     }

@@ -264,26 +264,39 @@ final class ModelRun {
      */
     private void undoAfterExpiry() {
         String directory = root + "/t";
-        Map<String, Entry> before = cluster.snapshot(directory, 0).keys();
-        ModelOperation setTtl = new ModelTasks(keys, before)
-                .setTtl(List.copyOf(before.keySet()), pick(List.of(TtlRun.Notice.values())));
+        Map<String, Entry> before = new TreeMap<>(cluster.snapshot(directory, 0).keys());
+        Job earlyUndo = setTtl(directory, before);
+        cluster.delete(directory + "/0");
+        before.remove(directory + "/0");
+        assertThat(earlyUndo.run(new Unwatched()).failures()).hasSize(1);
+        assertThat(cluster.snapshot(directory, 0).keys()).isEqualTo(before);
+
+        Job undo = setTtl(directory, before);
+        List<Long> granted = cluster.snapshot(directory, 0).keys().values().stream()
+                .map(Entry::lease)
+                .distinct()
+                .toList();
+        assertThat(granted).hasSize(1);
+        cluster.revoke(granted.getFirst());
+        List<List<Edit>> restored = before.keySet().stream()
+                .map(key -> List.of(new Edit(key, Optional.empty(), Optional.of(before.get(key)))))
+                .toList();
+        operate(new ModelOperation("UNDO after expiry", restored, true, _ -> undo), admin, cluster.revision());
+    }
+
+    /** Gives the keys a TTL, and returns the undo of that. */
+    private Job setTtl(String directory, Map<String, Entry> shown) {
+        ModelOperation setTtl =
+                new ModelTasks(keys, shown).setTtl(List.copyOf(shown.keySet()), pick(List.of(TtlRun.Notice.values())));
         JournaledKeys task = keys.asOneEntry(new TaskLabel(Activity.TTL, directory));
         assertThat(setTtl.job()
                         .apply(task.withRetries(() -> false))
                         .run(new Unwatched())
                         .failures())
                 .isEmpty();
-        cluster.delete(directory + "/0");
-        Map<String, Entry> expiring = cluster.snapshot(directory, 0).keys();
-        expiring.values().stream().map(Entry::lease).distinct().forEach(cluster::revoke);
-
-        List<List<Edit>> restored = expiring.keySet().stream()
-                .map(key -> List.of(new Edit(key, Optional.empty(), Optional.of(before.get(key)))))
-                .toList();
         JournalEntry entry =
                 keys.journalHolder().journal().entry(task.entryNumber()).orElseThrow();
-        Job undo = new UndoRun(keys.withRetries(() -> false), entry, Direction.UNDO);
-        operate(new ModelOperation("UNDO after expiry", restored, true, _ -> undo), admin, cluster.revision());
+        return new UndoRun(keys.withRetries(() -> false), entry, Direction.UNDO);
     }
 
     private void operate(Backup backup) throws Exception {

@@ -64,6 +64,9 @@ final class TtlDialog {
                 : TtlText.parse(time.getText())
                         .map(typed -> extend.isSelected() ? new Change.Extend(typed) : new Change.To(typed));
 
+        Label oneLease = Nodes.paragraph(texts.get("ttl.dialog.oneLease"), "dialog-sentence");
+        Nodes.show(oneLease, paths.size() > 1 && !hasSilentRefresh);
+        oneLease.disableProperty().bind(set.selectedProperty().not());
         Label notAtomic = Nodes.paragraph(texts.get("plan.notAtomic"), "dialog-sentence");
         // Only v2 has silent refreshes, and it has no transactions.
         Nodes.show(notAtomic, paths.size() > (hasSilentRefresh ? 1 : Plan.MAX_TXN_OPS));
@@ -74,6 +77,7 @@ final class TtlDialog {
                 .add(quiet)
                 .labelledBy(remove.selectedProperty()
                         .map(removes -> ui.text(removes ? "removeAction" : "action", paths.size())))
+                .add(oneLease)
                 .add(notAtomic)
                 .writing(gate, impact)
                 .require(time, () -> change.get().isPresent(), texts.get("ttl.wrong"))

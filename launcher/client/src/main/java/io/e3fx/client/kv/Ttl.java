@@ -49,10 +49,9 @@ public sealed interface Ttl {
     }
 
     /**
-     * The TTL of keys that shared a lease in another cluster. In the v3 API, a mutation grants one new lease for all of
-     * these keys.
+     * The TTL of keys that are to expire together. In the v3 API, a mutation grants one new lease for all of these keys.
      *
-     * @param sourceLease the ID of their lease in the other cluster
+     * @param sourceLease identifies them: the ID of the lease that they shared, perhaps in another cluster, or else 0
      */
     record Shared(long sourceLease, Ttl ttl) implements Ttl {
         @Override

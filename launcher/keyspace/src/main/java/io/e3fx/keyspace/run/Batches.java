@@ -42,7 +42,7 @@ final class Batches implements Mutation.Listener {
     private final Pass pass;
     private final MutationTask task;
 
-    /** The leases that were granted in place of those of another cluster, so that later batches share them. */
+    /** The leases that were granted for {@link Ttl.Shared}, so that later batches share them. */
     private final Map<Long, Long> sharedLeases = new HashMap<>();
 
     private final List<LogRecord.Directory> busyDirectories = new ArrayList<>();

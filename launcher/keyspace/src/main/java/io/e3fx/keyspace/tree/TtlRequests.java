@@ -25,9 +25,9 @@ public final class TtlRequests {
         return withTtl(node, Ttl.of(duration));
     }
 
-    /** Sets the TTL of a leased key. The keys of a task that share a lease get one new lease together. */
-    static Write setShared(Stored node, Duration duration) {
-        return withTtl(node, new Ttl.Shared(node.lease(), Ttl.of(duration)));
+    /** Sets the TTL of a v3 key. The keys of a task that name the same group get one new lease together. */
+    static Write setShared(Stored node, long group, Duration duration) {
+        return withTtl(node, new Ttl.Shared(group, Ttl.of(duration)));
     }
 
     /** Sets the TTL without resending the value. In v2, watchers are not notified. */
@@ -53,10 +53,11 @@ public final class TtlRequests {
 
     /**
      * Returns whether setting the TTL could corrupt the value. Setting a TTL rewrites the value as it was read, but v2
-     * responses replace invalid UTF-8 with U+FFFD. A TTL refresh is safe, because it does not send the value.
+     * responses replace invalid UTF-8 with U+FFFD. A TTL refresh is safe, because it does not send the value. A key
+     * with a lease was read through v3, which returns exact bytes.
      */
     public static boolean sendsLostBytes(Versioned node) {
-        return node.value().filter(LostBytes::areIn).isPresent();
+        return node.lease() == 0 && node.value().filter(LostBytes::areIn).isPresent();
     }
 
     private static Write withTtl(Stored node, Ttl ttl) {

@@ -35,10 +35,10 @@ public final class TtlRun implements Job {
 
     /** The TTL change to apply. Immutable. */
     public sealed interface Change {
-        /** Sets the TTL, counting from now. */
+        /** Sets the TTL, counting from now. v3 keys get one lease, so that they expire together. */
         record To(Duration ttl) implements Change {}
 
-        /** Extends the remaining TTL. Keys without a TTL are skipped. */
+        /** Extends the remaining TTL. Keys without a TTL are skipped, and those that share a lease get one new lease. */
         record Extend(Duration more) implements Change {}
 
         record Remove() implements Change {}
@@ -55,6 +55,9 @@ public final class TtlRun implements Job {
     }
 
     private static final int BATCH_KEYS = 4096;
+
+    /** The {@linkplain TtlRequests#setShared group} of all keys of a run. */
+    private static final long ALL_KEYS = 0;
 
     private final KeyAccess keys;
     private final List<TreePath> targets;
@@ -173,16 +176,16 @@ public final class TtlRun implements Job {
 
     private Write request(Stored node) {
         return switch (change) {
-            case Change.To(Duration ttl) -> ttlWrite(node, ttl);
+            case Change.To(Duration ttl) -> ttlWrite(node, ALL_KEYS, ttl);
             case Change.Extend(Duration more) ->
-                ttlWrite(node, TtlRequests.extended(node.expiration().orElseThrow(), more, clock.instant()));
+                ttlWrite(node, node.lease(), TtlRequests.extended(node.expiration().orElseThrow(), more, clock.instant()));
             case Change.Remove _ -> TtlRequests.remove(node);
         };
     }
 
-    private Write ttlWrite(Stored node, Duration ttl) {
-        if (node.lease() != 0 && targets.size() > 1) {
-            return TtlRequests.setShared(node, ttl);
+    private Write ttlWrite(Stored node, long group, Duration ttl) {
+        if (keys.revisions().isPresent() && targets.size() > 1) {
+            return TtlRequests.setShared(node, group, ttl);
         }
         return notice == Notice.QUIET ? TtlRequests.refresh(node, ttl) : TtlRequests.set(node, ttl);
     }

@@ -33,6 +33,7 @@ import io.e3fx.keyspace.undo.JournaledKeys;
 import io.e3fx.keyspace.undo.LoggedEntry;
 import io.e3fx.keyspace.undo.OwnWrites;
 import io.e3fx.keyspace.undo.UndoRun;
+import io.e3fx.messages.TxnRequest;
 import io.e3fx.os.OperatingSystem;
 import io.e3fx.os.SystemError;
 import io.e3fx.testkit.KitKeys;
@@ -51,8 +52,11 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -243,23 +247,123 @@ class LoggedRunTest {
     }
 
     @Test
-    void keysThatSharedALeaseShareTheirNewTtl() {
-        long lease = keys.cluster().grantLease(Duration.ofHours(1));
-        List<TreePath> paths = List.of(TreePath.of("/x"), TreePath.of("/y"));
-        paths.forEach(path -> keys.cluster().put(path.toString(), "", lease));
+    void extensionKeepsOnlyThoseKeysTogetherThatSharedALease() {
+        long shared = keys.cluster().grantLease(Duration.ofHours(1));
+        keys.cluster().put("/x", "", shared);
+        keys.cluster().put("/y", "", shared);
+        keys.cluster().put("/z", "", keys.cluster().grantLease(Duration.ofHours(5)));
 
-        run(new TtlRun(
-                keys,
-                paths,
-                ShownRevisions.NONE,
+        changeTtl(new TtlRun.Change.Extend(Duration.ofHours(2)), Stream.of("/x", "/y", "/z"));
+
+        assertThat(lease("/x")).isNotIn(0L, shared, lease("/z")).isEqualTo(lease("/y"));
+    }
+
+    @Test
+    void newTtlIsOneLeaseDespiteBatchesAndALostResponse() {
+        long earlier = keys.cluster().grantLease(Duration.ofHours(5));
+        keys.cluster().put("/a/7", "leased", earlier);
+        keys.traffic().dropNextResponse(request -> request.isWrite() && request.message().orElseThrow() instanceof TxnRequest);
+
+        assertThat(setTtlOfAll().isAllDone()).isTrue();
+        long shared = lease("/a/0");
+        assertThat(leases()).containsExactly(shared).doesNotContain(0L, earlier);
+
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(leases()).containsExactlyInAnyOrder(0L, earlier);
+        assertThat(lease("/a/7")).isEqualTo(earlier);
+
+        assertThat(run(new UndoRun(journaled(), entry(), Direction.REDO)).isAllDone())
+                .isTrue();
+        assertThat(leases()).containsExactly(shared);
+    }
+
+    @Test
+    void laterTtlChangeOfOneKeyLeavesTheOthersOnTheirLease() {
+        setTtlOfAll();
+        long shared = lease("/a/0");
+
+        changeTtl(new TtlRun.Change.Remove(), Stream.of("/a/0"));
+        changeTtl(new TtlRun.Change.To(Duration.ofHours(9)), Stream.of("/a/1"));
+        assertThat(keys.cluster().entries()).hasSize(200);
+        keys.cluster().expireLease(shared);
+
+        assertThat(keys.paths()).containsExactlyInAnyOrder("/a", "/a/0", "/a/1");
+    }
+
+    @Test
+    void continuedTtlChangeJoinsTheLeaseOfItsFirstKeys() throws Exception {
+        interruptTtlChange();
+
+        assertThat(run(journaled().continuation(entry())).failures()).isEmpty();
+
+        assertThat(leases()).hasSize(1).doesNotContain(0L);
+    }
+
+    @Test
+    void continuedTtlChangeSkipsTheRestIfTheLeaseHasExpired() throws Exception {
+        interruptTtlChange();
+        keys.cluster().expireLease(lease("/a/0"));
+        int left = keys.cluster().entries().size();
+
+        TaskReport report = run(journaled().continuation(entry()));
+
+        assertThat(report.failures()).hasSize(left).hasOnlyElementsOfType(TaskFailure.Expired.class);
+        assertThat(leases()).containsExactly(0L);
+    }
+
+    @Test
+    void leaseThatExpiresDuringATtlChangeCostsNoRequestPerKey() {
+        AtomicInteger laterWrites = new AtomicInteger();
+        onProgress = done -> {
+            if (done > 0 && keys.cluster().entry("/a/0").isPresent()) {
+                keys.cluster().expireLease(lease("/a/0"));
+                keys.traffic().beforeEach(SentRequest::isWrite, _ -> laterWrites.incrementAndGet());
+            }
+        };
+
+        TaskReport report = setTtlOfAll();
+
+        assertThat(report.failures()).hasSize(72).hasOnlyElementsOfType(TaskFailure.Expired.class);
+        assertThat(keys.cluster().entries()).hasSize(72);
+        assertThat(laterWrites).hasValueLessThan(3);
+    }
+
+    private void interruptTtlChange() throws Exception {
+        onProgress = done -> isDiskFull = isDiskFull || done > 0;
+        setTtlOfAll();
+        assertThat(leases()).hasSize(2).contains(0L);
+        onProgress = _ -> {};
+        isDiskFull = false;
+        restart("");
+        assertThat(journaled().settle(entry(), false)).isEqualTo(Evidence.CONFIRMED);
+    }
+
+    private TaskReport setTtlOfAll() {
+        return changeTtl(
                 new TtlRun.Change.To(Duration.ofHours(2)),
+                IntStream.range(0, 200).mapToObj(i -> "/a/" + i));
+    }
+
+    private TaskReport changeTtl(TtlRun.Change change, Stream<String> names) {
+        return run(new TtlRun(
+                journaled().asOneEntry(new TaskLabel(TaskLabel.Activity.TTL, "/a")),
+                names.map(TreePath::of).toList(),
+                ShownRevisions.NONE,
+                change,
                 TtlRun.Notice.QUIET,
                 LIMITS,
                 kit.clock()));
+    }
 
-        assertThat(keys.cluster().entry("/x").orElseThrow().lease())
-                .isNotIn(0L, lease)
-                .isEqualTo(keys.cluster().entry("/y").orElseThrow().lease());
+    private long lease(String key) {
+        return keys.cluster().entry(key).orElseThrow().lease();
+    }
+
+    private List<Long> leases() {
+        return keys.cluster().entries().stream()
+                .map(pair -> pair.lease())
+                .distinct()
+                .toList();
     }
 
     @Test

@@ -90,6 +90,14 @@ class TtlRunTest {
         assertThat(run(new Change.To(HOUR), Notice.QUIET, "/a").isAllDone()).isTrue();
     }
 
+    @Test
+    void replacementCharacterInAV3ValueIsNoObstacle() {
+        keys.use(ApiVersion.V3);
+        keys.put("/a", "\ufffd", HOUR);
+        assertThat(run(new Change.Remove(), Notice.NOTIFY, "/a").isAllDone()).isTrue();
+        assertThat(keys.value("/a")).contains("\ufffd");
+    }
+
     @ParameterizedTest
     @EnumSource
     void reportsMissingKeyButStillChangesRemainingKeys(ApiVersion api) {

@@ -136,7 +136,12 @@ final class MutationLeases {
 
     /** Returns an error if the write needs a lease that is known to no longer exist. */
     Optional<RejectedException> failure(Write write) {
-        return write.ttl() instanceof Ttl.OnLease(long lease) ? Optional.ofNullable(gone.get(lease)) : Optional.empty();
+        return Optional.ofNullable(gone.get(existingLease(write)));
+    }
+
+    /** Returns the lease that the write refers to, or the shared one if that has been granted; 0 otherwise. */
+    private long existingLease(Write write) {
+        return write.ttl() instanceof Ttl.Shared ? granted.getOrDefault(leaseOwner(write), 0L) : referencedLease(write);
     }
 
     /** Determines which leases caused a "lease not found" error, and returns whether any were identified. */
@@ -163,7 +168,7 @@ final class MutationLeases {
 
     private Set<Long> candidates(List<Write> among) {
         return among.stream()
-                .map(MutationLeases::referencedLease)
+                .map(this::existingLease)
                 .filter(lease -> lease != 0 && !gone.containsKey(lease))
                 .collect(Collectors.toSet());
     }

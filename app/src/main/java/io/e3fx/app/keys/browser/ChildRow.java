@@ -2,6 +2,7 @@ package io.e3fx.app.keys.browser;
 
 import io.e3fx.app.keys.browser.ColumnWidths.Column;
 import io.e3fx.app.keys.tree.ChangeMarks;
+import io.e3fx.app.keys.tree.DirectoryTableViewModel;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.ui.Nodes;
@@ -44,7 +45,14 @@ final class ChildRow extends ColumnsLine {
         setAccessibleRole(AccessibleRole.LIST_ITEM);
     }
 
-    void show(TreeEntry entry, List<String> cells, KeyTreeViewModel keys, int newIndex, Optional<Integer> queuePlace) {
+    void show(
+            TreeEntry entry,
+            DirectoryTableViewModel table,
+            KeyTreeViewModel keys,
+            int newIndex,
+            Optional<Integer> queuePlace) {
+        List<String> cells = table.cells(entry);
+        String shownName = table.name(entry);
         ChangeMarks marks = keys.marks();
         shown = Optional.of(entry);
         index = newIndex;
@@ -52,7 +60,7 @@ final class ChildRow extends ColumnsLine {
         pseudoClassStateChanged(SELECTED, isSelected);
         showFields(cells);
         size.setText(entry.isDirectory() || entry.lacksValue() ? "" : Sizes.text(entry.valueBytes()));
-        name().show(entry.name(), () -> keys.sharedPrefix(entry));
+        name().show(shownName, () -> table.sharedPrefix(entry));
         Node icon = entry.isDirectory() ? directory : key;
         place.setText(queuePlace.map(number -> "#" + number).orElse(""));
         name().setGraphic(queuePlace.isPresent() ? place : icon);
@@ -63,7 +71,7 @@ final class ChildRow extends ColumnsLine {
         setAccessibleText(texts.get(
                         "directory.row.accessible",
                         texts.get(entry.isDirectory() ? "tree.line.directory" : "tree.line.key"),
-                        entry.name(),
+                        shownName,
                         cells.isEmpty() ? entry.valuePreview() : String.join(", ", cells),
                         KeyCell.accessibleTtl(texts, entry, time))
                 + queuePlace

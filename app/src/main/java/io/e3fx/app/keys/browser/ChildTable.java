@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.browser;
 
 import io.e3fx.app.keys.tree.Children;
+import io.e3fx.app.keys.tree.DirectoryTableViewModel;
 import io.e3fx.app.keys.tree.EntryList;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.LineId;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import javafx.css.PseudoClass;
 import javafx.scene.AccessibleAttribute;
@@ -41,7 +41,7 @@ public final class ChildTable extends LineFlow<ChildRow> {
     private final Texts texts;
     private final InstantSource clock;
     private final Consumer<TreePath> open;
-    private final Function<TreeEntry, List<String>> fields;
+    private final DirectoryTableViewModel model;
     private EntryList rows = Children.none();
     private Map<TreePath, Integer> places = Map.of();
     private ColumnWidths columns = ColumnWidths.defaults();
@@ -52,22 +52,17 @@ public final class ChildTable extends LineFlow<ChildRow> {
 
     private boolean isDragSelecting;
 
-    /**
-     * Creates an empty table.
-     *
-     * @param fields returns the texts of a row's field columns
-     */
     ChildTable(
             KeyTreeViewModel keys,
             Texts texts,
             InstantSource clock,
             Consumer<TreePath> open,
-            Function<TreeEntry, List<String>> fields) {
+            DirectoryTableViewModel model) {
         this.keys = keys;
         this.texts = texts;
         this.clock = clock;
         this.open = open;
-        this.fields = fields;
+        this.model = model;
         setId("directory-table");
         getStyleClass().add("child-table");
         setAccessibleRole(AccessibleRole.LIST_VIEW);
@@ -170,7 +165,7 @@ public final class ChildTable extends LineFlow<ChildRow> {
                 .map(count -> listed.with(CountTexts.keys(count, texts), listed.lease(), listed.expiration()))
                 .orElseGet(() -> keys.previews().complete(listed));
         row.setColumnWidths(columns, fieldWidths);
-        row.show(entry, fields.apply(listed), keys, index, Optional.ofNullable(places.get(listed.key())));
+        row.show(entry, model, keys, index, Optional.ofNullable(places.get(listed.key())));
         row.pseudoClassStateChanged(CURSOR, cursor().equals(Optional.of(listed.key())));
     }
 

@@ -4,7 +4,6 @@ import atlantafx.base.theme.Styles;
 import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.keys.tree.Children;
 import io.e3fx.app.keys.tree.DirectoryTableViewModel;
-import io.e3fx.app.keys.tree.KeyTree;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.LockQueue;
 import io.e3fx.app.keys.tree.RowPreviews;
@@ -13,6 +12,7 @@ import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.tree.TreeRow;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Breadcrumb;
+import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
@@ -37,6 +37,7 @@ import javafx.beans.value.ObservableValue;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyEvent;
@@ -83,7 +84,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     private final Label summary = Nodes.label("", "footer-text");
     private final Label sorting = Nodes.truncating(Nodes.label("", "footer-text"));
     private final HBox footer = Nodes.row("pane-footer", summary, Nodes.spacer(), sorting);
-    private final Label queueNote = Nodes.paragraph("", "remark", "page-note");
+    private final Label note = Nodes.paragraph("", "remark", "page-note");
     private final DirectoryTableViewModel rows;
     private final Actions actions;
     private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
@@ -91,6 +92,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     private final ColumnHeader columnHeader;
     private final VBox children;
     private final EmptyState empty = new EmptyState();
+    private final CheckBox allLevels;
     private final Button delete;
     private final Button addKey;
     private final Button addDirectory;
@@ -98,7 +100,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     private Optional<TreePath> shown = Optional.empty();
     private Subscription copying = Subscription.EMPTY;
 
-    /** The directory and the order of the rows in the table. */
+    /** The directory, the levels and the order of the rows in the table. */
     private List<Object> shownOrder = List.of();
 
     /** Where the user left each table. An entry is removed when its table is back in its order. */
@@ -135,11 +137,13 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         Nodes.show(addDirectory, actions.hasDirectories());
         // A fixed preference, so that the buttons are in the same place for every path.
         breadcrumb.setPrefWidth(MIN_PATH_WIDTH);
-        HBox header =
-                new WrappingRow("pane-header", Nodes.grow(breadcrumb), columnButton, addDirectory, addKey, delete);
+        allLevels = new Controls(texts, "directory").checkBox("allLevels", false);
+        HBox header = new WrappingRow(
+                "pane-header", Nodes.grow(breadcrumb), allLevels, columnButton, addDirectory, addKey, delete);
         setTop(new VBox(header));
         rows = new DirectoryTableViewModel(model, browsing, background, this::visibleRows, this::refresh);
-        table = new ChildTable(model, texts, clock, actions::open, rows::cells);
+        allLevels.setOnAction(_ -> rows.setAllLevels(allLevels.isSelected()));
+        table = new ChildTable(model, texts, clock, actions::open, rows);
         subscriptions.add(model.previews().add(new RowPreviews.Viewport(this::visible, this::refresh)));
         table.addEventHandler(KeyEvent.KEY_PRESSED, press -> {
             if (Shortcuts.goesToParent(press)) {
@@ -172,7 +176,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         subscriptions.add(columnHeader.follow());
         children = new VBox(columnHeader, Nodes.grow(table));
         setCenter(new StackPane(children, empty));
-        setBottom(new VBox(Nodes.hiddenWhenEmpty(queueNote), footer));
+        setBottom(new VBox(Nodes.hiddenWhenEmpty(note), footer));
         Ticker ticking = new Ticker(clock, TICK, table::tick);
         subscriptions.add(ticking.playWhileOnScreen(this));
         subscriptions.add(model.subscribe((_, _) -> refresh()));
@@ -277,7 +281,9 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     private void refresh(TreePath directory) {
         rows.update(isOnScreen.getValue());
         boolean isSorted = rows.status() == DirectoryTableViewModel.Status.SORTED;
-        List<Object> order = List.of(directory, rows.order().filter(_ -> isSorted));
+        List<Object> order =
+                List.of(directory, rows.hasAllLevels(), rows.order().filter(_ -> isSorted));
+        allLevels.setSelected(rows.hasAllLevels());
         table.setPlaces(rows.queue().map(LockQueue::places).orElse(Map.of()));
         table.show(rows.rows(), !order.equals(shownOrder));
         shownOrder = order;
@@ -290,18 +296,12 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     }
 
     private void showStatus(TreePath directory, boolean isSorted) {
-        Children now = model.treeProperty()
-                .get()
-                .listed(directory)
-                .map(KeyTree.Directory::children)
-                .orElse(Children.none());
-        Optional<TreeRow> status = model.loader().status(directory);
+        Children now = rows.listed();
+        Optional<TreeRow> status = rows.loadStatus();
         summary.setText(now.isEmpty() ? "" : summary(directory, now, status));
         columnHeader.update();
         sorting.setText(sortingText());
-        queueNote.setText(rows.queue()
-                .map(queue -> texts.get("directory.queue", queue.first().label()))
-                .orElse(""));
+        note.setText(noteText());
         Nodes.toggleStyleClass(
                 sorting, "field-problem", !isSorted && rows.status() != DirectoryTableViewModel.Status.READING);
         // A hidden table would lose the focus on the way into a subdirectory.
@@ -313,9 +313,18 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
                     this::explain,
                     () -> empty.display(
                             Icon.DIRECTORY_OPEN,
-                            texts.get("directory.empty.title"),
+                            texts.get(rows.hasAllLevels() ? "directory.allLevels.empty" : "directory.empty.title"),
                             texts.get("directory.empty.sentence")));
         }
+    }
+
+    private String noteText() {
+        if (rows.isFrozen()) {
+            return texts.get("directory.allLevels.frozen");
+        }
+        return rows.queue()
+                .map(queue -> texts.get("directory.queue", queue.first().label()))
+                .orElse("");
     }
 
     private String sortingText() {
@@ -339,6 +348,10 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     }
 
     private String summary(TreePath directory, Children listed, Optional<TreeRow> status) {
+        if (rows.hasAllLevels()) {
+            return status.map(row -> KeyCell.status(row, texts))
+                    .orElseGet(() -> texts.get("directory.allLevels.summary", listed.keyCount()));
+        }
         Optional<String> total =
                 model.counts().of(TreeEntry.directory(directory, 0)).map(count -> CountTexts.keys(count, texts));
         if (status.isEmpty() && listed.directoryCount() == 0) {

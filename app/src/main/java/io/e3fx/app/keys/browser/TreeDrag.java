@@ -155,7 +155,10 @@ final class TreeDrag {
      * because a Control-click may have deselected it.
      */
     private List<TreePath> keysToDrag() {
-        return Stream.concat(drops.selectedPaths().stream(), pressed.stream())
+        List<TreePath> selected = drops.selectedPaths();
+        // A row that is selected at all levels of a table is restricted to its key, and must stay so.
+        Optional<TreePath> added = pressed.filter(key -> !selected.contains(key.asOwnKey()));
+        return Stream.concat(selected.stream(), added.stream())
                 .filter(key -> !key.isRoot())
                 .distinct()
                 .toList();

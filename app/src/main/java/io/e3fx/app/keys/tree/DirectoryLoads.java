@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 import javafx.util.Subscription;
 
 /**
@@ -55,6 +54,11 @@ public final class DirectoryLoads {
      */
     private record Affected(TreePath child, boolean isDirect) {}
 
+    /** Reads a directory as {@link KeyAccess#list} does. */
+    interface Reader {
+        Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException;
+    }
+
     record Progress(int children, long bytes) {}
 
     /**
@@ -64,7 +68,7 @@ public final class DirectoryLoads {
      */
     record Loaded(Lookup lookup, Children children, boolean isTooMany) {}
 
-    private final Supplier<KeyAccess> access;
+    private final Reader reader;
     private final Background background;
     private final BiConsumer<TreePath, Children> progressed;
     private final BiConsumer<TreePath, Loaded> done;
@@ -81,12 +85,12 @@ public final class DirectoryLoads {
     private final Set<TreePath> stale = new HashSet<>();
 
     DirectoryLoads(
-            Supplier<KeyAccess> access,
+            Reader reader,
             Background background,
             BiConsumer<TreePath, Children> progressed,
             BiConsumer<TreePath, Loaded> done,
             BiConsumer<TreePath, EtcdException> failed) {
-        this.access = access;
+        this.reader = reader;
         this.background = background;
         this.progressed = progressed;
         this.done = done;
@@ -226,7 +230,7 @@ public final class DirectoryLoads {
         }
 
         Loaded read() throws EtcdException, InterruptedException {
-            Lookup result = access.get().list(directory, this);
+            Lookup result = reader.list(directory, this);
             return new Loaded(result, entries.build(), isTooMany);
         }
 

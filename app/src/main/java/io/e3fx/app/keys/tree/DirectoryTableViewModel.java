@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,7 +33,7 @@ import javafx.beans.property.ObjectProperty;
 import javafx.util.Subscription;
 
 /**
- * The rows of a directory's table: their order, and the JSON fields that are columns. Sorting happens in the app, and
+ * The rows of a directory's table: their levels and order, and the JSON fields that are columns. Sorting happens in the app, and
  * only if it covers the whole directory. Confined to the FX thread.
  */
 public final class DirectoryTableViewModel implements AutoCloseable {
@@ -85,6 +86,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
     private final Map<Key, Digest> digests = new HashMap<>();
     private final Map<Long, Optional<Instant>> expirations = new HashMap<>();
     private final SequencedMap<TreePath, TableOrder> earlierOrders = new LinkedHashMap<>();
+    private final Set<TreePath> withAllLevels = new HashSet<>();
     private TreePath directory = TreePath.ROOT;
     private Optional<TableOrder> order = Optional.empty();
     private EntryList rows = Children.none();
@@ -122,7 +124,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
                 .and(browsing.map(_ -> fields()).subscribe((_, _) -> fieldsChanged()));
     }
 
-    /** Shows another directory, in the order that it last had here. */
+    /** Shows another directory, with the levels and in the order that it last had here. */
     public void show(TreePath next) {
         order.ifPresent(selected -> earlierOrders.putLast(directory, selected));
         directory = next;
@@ -130,12 +132,79 @@ public final class DirectoryTableViewModel implements AutoCloseable {
         if (earlierOrders.size() > Browsing.MAX_DIRECTORIES) {
             earlierOrders.pollFirstEntry();
         }
+        listLevels();
+    }
+
+    /** Whether the rows are the keys at all levels, rather than the directory's children. */
+    public boolean hasAllLevels() {
+        return withAllLevels.contains(directory);
+    }
+
+    /** Switches between all levels and the directory's children. No row stays selected. */
+    public void setAllLevels(boolean isWanted) {
+        if (keys.selection().isInTable()) {
+            keys.selection().clear();
+        }
+        if (isWanted) {
+            withAllLevels.add(directory);
+        } else {
+            withAllLevels.remove(directory);
+        }
+        listLevels();
+        changed.run();
+    }
+
+    private void listLevels() {
         status = Status.UNSORTED;
+        rows = Children.none();
         forgetValues();
+        Optional<TreePath> wanted = Optional.of(directory).filter(withAllLevels::contains);
+        if (!wanted.equals(keys.descendants().directory())) {
+            keys.descendants().show(wanted);
+        }
     }
 
     public EntryList rows() {
         return rows;
+    }
+
+    /** The rows in etcd's order. */
+    public Children listed() {
+        return listing().map(KeyTree.Directory::children).orElse(Children.none());
+    }
+
+    private Optional<KeyTree.Directory> listing() {
+        return hasAllLevels()
+                ? keys.descendants().listed()
+                : keys.treeProperty().get().listed(directory);
+    }
+
+    /** Why the rows are incomplete; absent if they are fully loaded. */
+    public Optional<TreeRow> loadStatus() {
+        return hasAllLevels() ? keys.descendants().status() : keys.loader().status(directory);
+    }
+
+    /** Whether the rows are as they were read, because neither the watch nor a poll keeps all levels current here. */
+    public boolean isFrozen() {
+        return keys.descendants()
+                .levels()
+                .filter(levels -> keys.isNarrowed() || levels.isHidden() || !directory.isAtOrBelow(keys.top()))
+                .isPresent();
+    }
+
+    /** A row's name, which at all levels is its path from the directory on. */
+    public String name(TreeEntry row) {
+        return keys.descendants()
+                .levels()
+                .filter(levels -> row.key().isAtOrBelow(levels.directory()))
+                .map(levels -> levels.name(row.key()))
+                .orElseGet(row::name);
+    }
+
+    /** See {@link Children#sharedPrefix}. */
+    public int sharedPrefix(TreeEntry row) {
+        Children all = listed();
+        return Children.sharedPrefix(all.indexOf(row.key()), all.size(), index -> name(all.get(index)));
     }
 
     public Status status() {
@@ -223,7 +292,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
 
     /** Reads the selected rows, and passes them on as text for a spreadsheet; empty if they are too large. */
     public Subscription copySelected(Consumer<Optional<String>> copy, Consumer<EtcdException> failed) {
-        List<TreeEntry> selected = keys.selectedKeys().stream()
+        List<TreeEntry> selected = keys.selectionProperty().get().keys().stream()
                 .mapToInt(rows::indexOf)
                 .filter(index -> index >= 0)
                 .sorted()
@@ -236,10 +305,10 @@ public final class DirectoryTableViewModel implements AutoCloseable {
 
     /** Brings the rows and the status up to date with the tree. Values are read only if the table is on screen. */
     public void update(boolean isOnScreen) {
-        Optional<KeyTree.Directory> listed = keys.treeProperty().get().listed(directory);
-        Children children = listed.map(KeyTree.Directory::children).orElse(Children.none());
-        boolean isComplete = listed.filter(KeyTree.Directory::isComplete).isPresent();
-        updateQueue(isComplete && !keys.isNarrowed() ? children : Children.none());
+        Children children = listed();
+        boolean isComplete = listing().filter(KeyTree.Directory::isComplete).isPresent();
+        boolean mayBeQueue = isComplete && !keys.isNarrowed() && !hasAllLevels();
+        updateQueue(mayBeQueue ? children : Children.none());
         Optional<Status> unsorted = whyUnsorted(children, isComplete);
         if (unsorted.isPresent()) {
             status = unsorted.get();
@@ -262,7 +331,8 @@ public final class DirectoryTableViewModel implements AutoCloseable {
         List<TreeEntry> missing =
                 selected.needsValues() ? all.stream().filter(this::lacksSortKey).toList() : List.of();
         if (!missing.isEmpty()) {
-            read(missing, children.directoryCount() == 0 && missing.size() > all.size() / 2);
+            boolean hasAllKeys = hasAllLevels() || children.directoryCount() == 0;
+            read(missing, hasAllKeys && missing.size() > all.size() / 2);
         }
         // A new key whose lease is being read waits at the end. It does not put all rows back in etcd's order.
         boolean keepsOrder = status == Status.SORTED && missing.size() <= all.size() / 2;
@@ -291,7 +361,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
         if (!isComplete) {
             return Optional.of(Status.INCOMPLETE);
         }
-        return keys.isNarrowed()
+        return keys.isNarrowed() && !hasAllLevels()
                 ? Optional.of(Status.NARROWED)
                 : obstacle.filter(_ -> order.get().needsValues());
     }
@@ -326,6 +396,10 @@ public final class DirectoryTableViewModel implements AutoCloseable {
     }
 
     private boolean lacksSortKey(TreeEntry row) {
+        if (sortsByTtl() && keys.source().revisions().isEmpty()) {
+            // A v2 listing has the TTLs.
+            return false;
+        }
         return lacksDigest(row)
                 || digest(row).filter(known -> needsLease(known.lease())).isPresent();
     }
@@ -413,7 +487,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
             return;
         }
         for (Event event : batch) {
-            if (!(event.node() instanceof KeyRow row) || !row.path().parent().equals(directory)) {
+            if (!(event.node() instanceof KeyRow row) || !isRow(row.path())) {
                 continue;
             }
             if (event.isDelete()) {
@@ -422,6 +496,10 @@ public final class DirectoryTableViewModel implements AutoCloseable {
                 store(row.path().key(), Digest.of(row.entry(), fields()));
             }
         }
+    }
+
+    private boolean isRow(TreePath key) {
+        return hasAllLevels() ? key.isAtOrBelow(directory) : key.parent().equals(directory);
     }
 
     /** A larger value is read and parsed in the background instead. */
@@ -452,6 +530,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
     @Override
     public void close() {
         events.unsubscribe();
+        keys.descendants().close();
         stopReading();
         obstacle = Optional.of(Status.FAILED);
     }

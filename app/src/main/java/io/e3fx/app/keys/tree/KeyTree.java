@@ -207,6 +207,11 @@ public final class KeyTree {
         return draft.tree(recent);
     }
 
+    /** The changes that are retained for replay, oldest first. */
+    List<Change> recentChanges() {
+        return recent;
+    }
+
     /** Discards the recent events, which are incomplete after a gap in the watch. */
     public KeyTree afterGap() {
         return new KeyTree(directories, TreePVector.empty(), hiddenPrefix);

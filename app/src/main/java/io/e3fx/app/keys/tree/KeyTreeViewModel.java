@@ -55,6 +55,7 @@ public final class KeyTreeViewModel {
     private final TreeLoader loader;
     private final RowPreviews previews;
     private final RowPoll poll;
+    private final Descendants descendants;
 
     private final ReadOnlyObjectWrapper<KeyTree> tree;
     private final ReadOnlyObjectWrapper<TreeLines> lines = new ReadOnlyObjectWrapper<>(TreeLines.none());
@@ -97,8 +98,14 @@ public final class KeyTreeViewModel {
         viewTop = new ReadOnlyObjectWrapper<>(top);
 
         source = new AtomicReference<>(access);
-        selection =
-                new TreeSelection(viewTop::get, access.revisions().isPresent(), tree::get, lines::get, () -> isCovered);
+        descendants = new Descendants(
+                source::get,
+                () -> currentTree().recentChanges(),
+                background,
+                failureMessages,
+                this::descendantsChanged);
+        selection = new TreeSelection(
+                viewTop::get, access.revisions().isPresent(), tree::get, descendants, lines::get, () -> isCovered);
         tree.subscribe(selection::treeChanged);
         valueListeners.add(new ValueListener(selection::accept, () -> {}));
         loader = new TreeLoader(
@@ -114,11 +121,22 @@ public final class KeyTreeViewModel {
                 source::get,
                 background,
                 load -> background.mailbox().postAfter(PREVIEW_PAUSE, load),
-                directory -> loader.reread(
-                        directory.key(), new Lookup(Optional.of(directory.asDirectory()), directory.modRevision())));
+                this::markerFound);
 
         poll = new RowPoll(tree, source::get, background, loader);
         counts = new DirectoryCounts(top, source::get, background, this::currentTree, previews, loader::lacksFirstRows);
+    }
+
+    private void markerFound(TreeEntry marker) {
+        descendants.removeMarker(marker);
+        if (!marker.key().isOwnKey()) {
+            loader.reread(marker.key(), new Lookup(Optional.of(marker.asDirectory()), marker.modRevision()));
+        }
+    }
+
+    private void descendantsChanged(Children before) {
+        selection.descendantsChanged(before);
+        List.copyOf(listeners).forEach(listener -> listener.changed(Set.of(), Set.of()));
     }
 
     /** The connection's start directory, which the watch covers. */
@@ -184,6 +202,16 @@ public final class KeyTreeViewModel {
 
     public TreeLoader loader() {
         return loader;
+    }
+
+    Descendants descendants() {
+        return descendants;
+    }
+
+    /** Retries the loads that have failed, but not those that the user has cancelled. */
+    public void retryFailed() {
+        loader.retryFailed();
+        descendants.retryFailed();
     }
 
     /** The values and TTLs of the visible rows. */
@@ -366,6 +394,7 @@ public final class KeyTreeViewModel {
         valueListeners.forEach(listener -> listener.reset().run());
         counts.invalidateAll();
         loader.reloadAll();
+        descendants.reload();
     }
 
     /** Switches to another source of keys and reloads everything. */
@@ -383,6 +412,7 @@ public final class KeyTreeViewModel {
         source.set(keys);
         loader.clear();
         counts.clear();
+        descendants.clear();
         reloadAll();
         changed(forgotten, Set.of());
     }
@@ -401,6 +431,7 @@ public final class KeyTreeViewModel {
     public void tick(Instant now) {
         if (!isHidden) {
             loader.rereads().tick(now);
+            descendants.readOverdue(now, previews::visible);
             previews.tick();
         }
         counts.update();
@@ -430,7 +461,7 @@ public final class KeyTreeViewModel {
         }
     }
 
-    /** Returns the tree for counting keys from its listings, which is only right while the watch maintains them. */
+    /** Returns the tree for uses that rely on all of its listings and recent changes, which a narrowed watch does not maintain. */
     private KeyTree currentTree() {
         return isNarrowed ? KeyTree.empty(Optional.empty()) : tree.get();
     }
@@ -462,6 +493,7 @@ public final class KeyTreeViewModel {
             events.forEach(counts::accept);
             valueListeners.forEach(listener -> listener.events().accept(events));
             KeyTree.Step step = loader.apply(events);
+            descendants.accept(events);
             step.directories().forEach(this::closeGone);
             changed(step.directories(), step.keys());
             loader.loadUnlessStopped(top);
@@ -481,6 +513,7 @@ public final class KeyTreeViewModel {
         TreeEntry entry = TreeEntry.of(event.storedNode());
         previews.noteTtl(event.node());
         counts.accept(event);
+        descendants.accept(List.of(event));
         if (event.isDelete()) {
             tree.set(tree.get().missing(entry.key(), entry.modRevision()));
         } else {

@@ -45,14 +45,14 @@ final class Rereads {
      * How long after a key's expiration time to wait for the expiry event before polling the key. The event can be
      * late, because members remove expired keys only twice a second and their clocks differ slightly.
      */
-    private static final Duration GRACE = Duration.ofSeconds(2);
+    static final Duration GRACE = Duration.ofSeconds(2);
 
     private static final Duration HIDDEN_INTERVAL = Duration.ofSeconds(10);
 
     /**
      * The polling interval for a key that still exists unchanged after its expiration time. Clock skew can cause this.
      */
-    private static final Duration OVERDUE_INTERVAL = Duration.ofSeconds(15);
+    static final Duration OVERDUE_INTERVAL = Duration.ofSeconds(15);
 
     private final Supplier<KeyAccess> access;
     private final Background background;

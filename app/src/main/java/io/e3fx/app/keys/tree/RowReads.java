@@ -13,11 +13,13 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Walk;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/** Reads the values of a directory's rows, without those below its subdirectories and without TTLs. Blocks. Not thread-safe. */
+/** Reads the values of a table's rows, without TTLs. Blocks. Not thread-safe. */
 final class RowReads {
 
     /** The most value bytes that one read receives. They are not kept, so this spares the cluster and the link. */
@@ -39,7 +41,7 @@ final class RowReads {
     /**
      * Passes the entries of the keys that still exist to the sink.
      *
-     * @param isFlat whether the rows are most of the directory, and it has no subdirectories
+     * @param isFlat whether the rows are most of the keys below the directory that holds them all
      * @return false if the read stopped because the values exceed {@link #MAX_BYTES}
      */
     static boolean read(KeyAccess access, List<TreePath> rows, boolean isFlat, Consumer<KeyEntry> sink)
@@ -48,7 +50,7 @@ final class RowReads {
         rows.forEach(row -> reads.wanted.add(row.key()));
         try {
             if (!rows.isEmpty()) {
-                reads.read(rows.getFirst().parent(), isFlat);
+                reads.read(rows, isFlat);
             }
             return true;
         } catch (TooManyBytes _) {
@@ -56,12 +58,18 @@ final class RowReads {
         }
     }
 
-    private void read(TreePath directory, boolean isFlat) throws EtcdException, InterruptedException {
+    private void read(List<TreePath> rows, boolean isFlat) throws EtcdException, InterruptedException {
         Optional<Revisions> revisions = access.revisions();
-        if (wanted.size() > MAX_SINGLE_READS && revisions.isEmpty()) {
-            list(directory);
-        } else if (wanted.size() > MAX_SINGLE_READS && isFlat) {
-            scan(directory);
+        if (rows.size() > MAX_SINGLE_READS && isFlat) {
+            scan(commonDirectory(rows));
+        } else if (revisions.isEmpty()) {
+            Map<TreePath, Long> counts =
+                    rows.stream().collect(Collectors.groupingBy(TreePath::parent, Collectors.counting()));
+            for (Map.Entry<TreePath, Long> directory : counts.entrySet()) {
+                if (directory.getValue() > MAX_SINGLE_READS) {
+                    list(directory.getKey());
+                }
+            }
         }
         List<Key> rest = List.copyOf(wanted);
         if (revisions.isPresent()) {
@@ -71,6 +79,16 @@ final class RowReads {
         for (Key key : rest) {
             access.get(key).ifPresent(this::accept);
         }
+    }
+
+    private static TreePath commonDirectory(List<TreePath> rows) {
+        TreePath directory = rows.getFirst().parent();
+        for (TreePath row : rows) {
+            while (!row.isAtOrBelow(directory)) {
+                directory = directory.parent();
+            }
+        }
+        return directory;
     }
 
     private void scan(TreePath directory) throws EtcdException, InterruptedException {

@@ -54,7 +54,12 @@ public final class TreeLoader {
         this.failureMessages = failureMessages;
         this.onListed = onListed;
         this.onChanged = onChanged;
-        loads = new DirectoryLoads(source, background, this::progressed, this::loaded, this::notLoaded);
+        loads = new DirectoryLoads(
+                (directory, listing) -> source.get().list(directory, listing),
+                background,
+                this::progressed,
+                this::loaded,
+                this::notLoaded);
         rereads = new Rereads(
                 source, background, tree::get, this::reread, directory -> loads.enqueueLast(Set.of(directory)));
     }

@@ -42,6 +42,7 @@ public final class TreeSelection {
     private final Supplier<TreePath> top;
     private final boolean isFlat;
     private final Supplier<KeyTree> tree;
+    private final Descendants descendants;
     private final Supplier<TreeLines> lines;
     private final BooleanSupplier isTreeCovered;
 
@@ -66,11 +67,13 @@ public final class TreeSelection {
             Supplier<TreePath> top,
             boolean isFlat,
             Supplier<KeyTree> tree,
+            Descendants descendants,
             Supplier<TreeLines> lines,
             BooleanSupplier isTreeCovered) {
         this.top = top;
         this.isFlat = isFlat;
         this.tree = tree;
+        this.descendants = descendants;
         this.lines = lines;
         this.isTreeCovered = isTreeCovered;
     }
@@ -78,15 +81,16 @@ public final class TreeSelection {
     /**
      * Returns the selected paths that still exist, sorted.
      *
-     * <p>A command on a path normally also affects the keys below it. That would be wrong for a search result, because
-     * the search may not have shown those keys. So the path of a v3 key in the results is
+     * <p>A command on a path normally also affects the keys below it. That would be wrong for a search result or a row of
+     * all levels, because those keys have rows of their own, or were not shown. So the path of such a v3 key is
      * {@linkplain TreePath#asOwnKey restricted to that one key}.
      */
     List<TreePath> targets() {
-        if (!(chosen instanceof Chosen.Results results)) {
+        if (!(chosen instanceof Chosen.Results) && !isInAllLevels()) {
             return tree.get().present(selection.get().keys());
         }
-        return results.entries().keySet().stream()
+        return chosen.rows().keys().stream()
+                .filter(path -> found(path).isPresent())
                 .map(path -> isFlat && isFoundKey(path) ? path.asOwnKey() : path)
                 .sorted()
                 .toList();
@@ -116,9 +120,11 @@ public final class TreeSelection {
     /** Records that the editor shows this version of a key. */
     public void noteSeen(KeyNode key) {
         seen.replace(key.path(), key.modRevision());
-        EarlierRows earlier = earlierRows.get(key.path().parent());
-        if (earlier != null) {
-            earlier.seen().replace(key.path(), key.modRevision());
+        for (TreePath directory : key.path().ancestors()) {
+            EarlierRows earlier = earlierRows.get(directory);
+            if (earlier != null) {
+                earlier.seen().replace(key.path(), key.modRevision());
+            }
         }
     }
 
@@ -129,7 +135,11 @@ public final class TreeSelection {
                 .map(TreeEntry::modRevision);
     }
 
+    /** Looks up a row in the list of the selection, if the tree need not have loaded that list's rows. */
     Optional<TreeEntry> found(TreePath path) {
+        if (isInAllLevels()) {
+            return descendants.rows().find(path);
+        }
         return chosen instanceof Chosen.Results results
                 ? Optional.ofNullable(results.entries().get(path))
                 : Optional.empty();
@@ -193,7 +203,7 @@ public final class TreeSelection {
             show(Optional.of(path), new Chosen.Tree(Selection.only(path).retaining(this::isKey)));
         } else {
             seen.putAll(earlier.seen());
-            show(Optional.of(path), new Chosen.Table(earlier.rows().retaining(this::isKey)));
+            show(Optional.of(path), new Chosen.Table(earlier.rows().retaining(row -> isKeyInTable(row, path))));
         }
     }
 
@@ -221,10 +231,35 @@ public final class TreeSelection {
             shown.get()
                     .filter(path -> before.entry(path).isEmpty() && isKey(path))
                     .ifPresent(path -> choose(new Chosen.Tree(Selection.only(path))));
-        } else if (!(chosen instanceof Chosen.Results)) {
+        } else if (!(chosen instanceof Chosen.Results) && !isInAllLevels()) {
             retain(path -> stays(path, before, now));
             recordRevisions();
         }
+    }
+
+    /** Deselects the rows of all levels that have disappeared. A {@linkplain #selectNewRow new row} is awaited. */
+    void descendantsChanged(Children before) {
+        if (!isInAllLevels()) {
+            return;
+        }
+        rowCount = OptionalInt.empty();
+        retain(path -> found(path).isPresent() || (before.indexOf(path) < 0 && !seen.containsKey(path)));
+        recordRevisions();
+    }
+
+    private boolean isInAllLevels() {
+        return isInTable() && shown.get().isPresent() && shown.get().equals(descendants.directory());
+    }
+
+    private boolean isKeyInTable(TreePath row, TreePath directory) {
+        if (descendants.directory().equals(Optional.of(directory))) {
+            return descendants
+                    .rows()
+                    .find(row)
+                    .filter(entry -> !entry.isDirectory())
+                    .isPresent();
+        }
+        return row.parent().equals(directory) && isKey(row);
     }
 
     private boolean stays(TreePath path, KeyTree before, KeyTree now) {
@@ -348,7 +383,10 @@ public final class TreeSelection {
 
     /** Selects all rows of the shown directory's table. */
     public void selectAllRows(EntryList rows) {
-        shown.get().flatMap(tree.get()::listed).filter(_ -> rows.size() > 0).ifPresent(directory -> {
+        Optional<KeyTree.Directory> listed = shown.get().equals(descendants.directory())
+                ? descendants.listed()
+                : shown.get().flatMap(tree.get()::listed);
+        listed.filter(_ -> rows.size() > 0).ifPresent(directory -> {
             selectRow(rows.get(0).key(), SelectMode.ONLY, rows);
             choose(chosen.with(chosen.rows().allOf(directory)));
         });
@@ -364,8 +402,9 @@ public final class TreeSelection {
             return results.entries().size();
         }
         if (rowCount.isEmpty()) {
-            rowCount = OptionalInt.of((int)
-                    selection.get().keys().stream().filter(tree.get()::mayExist).count());
+            Predicate<TreePath> exists = isInAllLevels() ? path -> found(path).isPresent() : tree.get()::mayExist;
+            rowCount = OptionalInt.of(
+                    (int) selection.get().keys().stream().filter(exists).count());
         }
         return rowCount.getAsInt();
     }

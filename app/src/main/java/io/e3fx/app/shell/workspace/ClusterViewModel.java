@@ -146,7 +146,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         onWatchUpdates(editor::accept);
         subscriptions.add(recoveries::clear);
         onRecovery(editor::recover);
-        onRecovery(keys.loader()::retryFailed);
+        onRecovery(keys::retryFailed);
         tabs = new KeyTabsViewModel(editor::draftKeys);
         subscriptions.add(new TabsSync(keys, tabs, editor).follow());
         subscriptions.add(editor.stateProperty().subscribe((_, _) -> openKey().ifPresent(keys.selection()::noteSeen)));

@@ -61,13 +61,10 @@ class ColumnHeaderTest {
         Background background = new Background(_ -> {}, new FxMailbox(Scheduler.SYSTEM, _ -> {}));
         KeyTreeViewModel keys = new KeyTreeViewModel(
                 TreePath.ROOT, Optional.empty(), new KitKeys(kit, ApiVersion.V3), background, Object::toString);
-        table = new ChildTable(keys, texts, InstantSource.fixed(Instant.EPOCH), _ -> {}, _ -> List.of());
-        header = new ColumnHeader(
-                table,
-                new DirectoryTableViewModel(
-                        keys, new SimpleObjectProperty<>(Browsing.NONE), background, List::of, () -> {}),
-                columns,
-                texts);
+        DirectoryTableViewModel rows = new DirectoryTableViewModel(
+                keys, new SimpleObjectProperty<>(Browsing.NONE), background, List::of, () -> {});
+        table = new ChildTable(keys, texts, InstantSource.fixed(Instant.EPOCH), _ -> {}, rows);
+        header = new ColumnHeader(table, rows, columns, texts);
         header.update();
         header.follow();
         VBox.setVgrow(table, Priority.ALWAYS);

@@ -2,8 +2,11 @@ package io.e3fx.app.keys.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.tree.Browsing;
+import io.e3fx.app.keys.tree.DirectoryTableViewModel;
 import io.e3fx.app.keys.tree.KeyNodes;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Point2D;
 import javafx.scene.Scene;
 import javafx.scene.input.MouseButton;
@@ -46,12 +50,9 @@ class TreeDragTest implements TreeDrops {
     private final TestKit kit = new TestKit();
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
-    private final KeyTreeViewModel model = new KeyTreeViewModel(
-            TreePath.ROOT,
-            Optional.empty(),
-            keys,
-            new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
-            Object::toString);
+    private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
+    private final KeyTreeViewModel model =
+            new KeyTreeViewModel(TreePath.ROOT, Optional.empty(), keys, background, Object::toString);
     private final List<List<String>> prepared = new ArrayList<>();
     private final AtomicInteger started = new AtomicInteger();
     private boolean isPreparing;
@@ -92,6 +93,24 @@ class TreeDragTest implements TreeDrops {
         move(robot);
         assertThat(prepared).containsExactly(List.of("/a"));
         assertThat(started).hasValue(1);
+    }
+
+    @Test
+    void dragTakesTheRowsThatAreSelectedAtAllLevelsOnce(FxRobot robot) {
+        keys.put("/b/c", "1");
+        keys.put("/b/c/below", "1");
+        robot.interact(() -> {
+            DirectoryTableViewModel table = new DirectoryTableViewModel(
+                    model, new SimpleObjectProperty<>(Browsing.NONE), background, List::of, () -> {});
+            model.select(Optional.of(TreePath.ROOT));
+            table.setAllLevels(true);
+            table.update(true);
+            model.selection().selectRow(table.rows().get(0).key(), SelectMode.ONLY, table.rows());
+            model.selection().selectRow(table.rows().get(1).key(), SelectMode.EXTEND, table.rows());
+        });
+        press(robot);
+        move(robot);
+        assertThat(prepared).containsExactly(List.of("/a", "/b/c"));
     }
 
     @Test

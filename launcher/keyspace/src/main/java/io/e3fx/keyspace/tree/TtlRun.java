@@ -178,7 +178,10 @@ public final class TtlRun implements Job {
         return switch (change) {
             case Change.To(Duration ttl) -> ttlWrite(node, ALL_KEYS, ttl);
             case Change.Extend(Duration more) ->
-                ttlWrite(node, node.lease(), TtlRequests.extended(node.expiration().orElseThrow(), more, clock.instant()));
+                ttlWrite(
+                        node,
+                        node.lease(),
+                        TtlRequests.extended(node.expiration().orElseThrow(), more, clock.instant()));
             case Change.Remove _ -> TtlRequests.remove(node);
         };
     }

@@ -262,7 +262,9 @@ class LoggedRunTest {
     void newTtlIsOneLeaseDespiteBatchesAndALostResponse() {
         long earlier = keys.cluster().grantLease(Duration.ofHours(5));
         keys.cluster().put("/a/7", "leased", earlier);
-        keys.traffic().dropNextResponse(request -> request.isWrite() && request.message().orElseThrow() instanceof TxnRequest);
+        keys.traffic()
+                .dropNextResponse(
+                        request -> request.isWrite() && request.message().orElseThrow() instanceof TxnRequest);
 
         assertThat(setTtlOfAll().isAllDone()).isTrue();
         long shared = lease("/a/0");

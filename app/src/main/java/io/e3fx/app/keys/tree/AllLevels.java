@@ -1,0 +1,214 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.Scan;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyAccess.Lookup;
+import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.TreeSink;
+import io.e3fx.client.tree.Walk;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The rules for a list of a directory's keys at all levels. Its rows have the paths that they have in the tree. The only
+ * directories among them are v2's with a TTL, because the keys in those expire without having a TTL of their own.
+ *
+ * @param hiddenPrefix present for v2, whose directories are nodes rather than prefixes
+ */
+record AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix) {
+
+    /** Lists the rows as if they were children. v3 takes the pages of one range, and v2 a request per directory. Blocks. */
+    static Lookup list(KeyAccess access, TreePath directory, Listing listing)
+            throws EtcdException, InterruptedException {
+        // Only a v3 directory can have a key of its own name.
+        Walk.Mode mode = access.revisions().isPresent() ? Walk.Mode.SUBTREE : Walk.Mode.BELOW;
+        Pages pages = new Pages(listing);
+        listing.begin();
+        try {
+            var _ = access.walk(new Walk(List.of(directory), mode, false), pages);
+        } catch (EtcdException failure) {
+            if (!failure.is(EtcdException.Reason.NOT_FOUND)) {
+                throw failure;
+            }
+        }
+        pages.flush();
+        return new Lookup(Optional.of(new DirectoryNode(directory)), 0);
+    }
+
+    /** Returns a row's path from the directory on, quoted if it could be mistaken for another. */
+    String name(TreePath row) {
+        if (directory.isRoot()) {
+            return row.toString();
+        }
+        if (row.bytes().equals(directory.bytes())) {
+            return row.label();
+        }
+        Bytes rest = row.bytes().slice(directory.prefix().size(), row.bytes().size());
+        boolean isAmbiguous = rest.isEmpty() || rest.has(0, '(') || rest.has(rest.size() - 1, row.separator());
+        return isAmbiguous ? rest.quoted() : rest.toString();
+    }
+
+    /** Whether a change of this path can change the rows. A v2 directory is deleted with its contents in one event. */
+    boolean isAffectedBy(TreePath path) {
+        if (path.isAtOrBelow(directory)) {
+            return !isHidden(path, directory);
+        }
+        return hiddenPrefix.isPresent() && directory.isAtOrBelow(path);
+    }
+
+    /** Whether the watch omits all changes, because the directory is hidden or lies in a hidden one. */
+    boolean isHidden() {
+        return isHidden(directory, TreePath.ROOT);
+    }
+
+    private boolean isHidden(TreePath path, TreePath above) {
+        for (TreePath step = path; hiddenPrefix.isPresent() && !step.equals(above); step = step.parent()) {
+            if (step.name().startsWith(hiddenPrefix.get())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the rows after a change that {@linkplain #isAffectedBy affects} them. A newer row stays as it is. */
+    Children apply(Children rows, KeyTree.Change change) {
+        return hiddenPrefix.isPresent() ? applyV2(rows, change) : applyV3(rows, change);
+    }
+
+    private Children applyV2(Children rows, KeyTree.Change change) {
+        TreePath path = change.key();
+        TreeEntry entry = change.entry();
+        if (isNewer(rows.find(path), change)) {
+            return rows;
+        }
+        if (change.isRemoval()) {
+            return withoutContents(rows.minus(path), change);
+        }
+        if (directory.isAtOrBelow(path)) {
+            return rows;
+        }
+        boolean isRow = !entry.isDirectory() || entry.expiration().isPresent();
+        return isRow ? rows.plus(entry) : rows.minus(path);
+    }
+
+    private static Children withoutContents(Children rows, KeyTree.Change removal) {
+        Bytes prefix = removal.key().prefix();
+        List<TreeEntry> contents = new ArrayList<>();
+        rows.forEachWhile(
+                TreePath.of(prefix, TreePath.SLASH), row -> row.key().bytes().startsWith(prefix), contents::add);
+        Children rest = rows;
+        for (TreeEntry row : contents) {
+            if (row.modRevision() <= removal.revision()) {
+                rest = rest.minus(row.key());
+            }
+        }
+        return rest;
+    }
+
+    private Children applyV3(Children rows, KeyTree.Change change) {
+        TreePath plain = change.key().asPlainPath();
+        Optional<TreeEntry> present = findKey(rows, plain);
+        // The watch also reports each key of a directory that it reports.
+        if (change.entry().isDirectory() || isNewer(present, change)) {
+            return rows;
+        }
+        if (!change.isRemoval() && present.isPresent()) {
+            return rows.plus(at(present.get().key(), change.entry()));
+        }
+        Children next = change.isRemoval()
+                ? rows.minus(plain).minus(plain.asOwnKey())
+                : rows.plus(at(pathOf(rows, plain), change.entry()));
+        for (TreePath above : plain.ancestors()) {
+            next = relocate(next, above);
+        }
+        return next;
+    }
+
+    /** Gives a key its other path if the directory of its name has just appeared or disappeared. */
+    private Children relocate(Children rows, TreePath plain) {
+        Optional<TreeEntry> row = findKey(rows, plain);
+        if (row.isEmpty()) {
+            return rows;
+        }
+        TreePath path = pathOf(rows, plain);
+        return path.equals(row.get().key()) ? rows : rows.minus(row.get().key()).plus(at(path, row.get()));
+    }
+
+    private TreePath pathOf(Children rows, TreePath plain) {
+        int next = rows.countBefore(TreePath.of(plain.prefix(), plain.separator()), false);
+        boolean hasKeysBelow =
+                next < rows.size() && rows.get(next).key().bytes().startsWith(plain.prefix());
+        return hasKeysBelow || plain.equals(directory) ? plain.asOwnKey() : plain;
+    }
+
+    private static Optional<TreeEntry> findKey(Children rows, TreePath plain) {
+        return rows.find(plain).or(() -> rows.find(plain.asOwnKey()));
+    }
+
+    private static boolean isNewer(Optional<TreeEntry> row, KeyTree.Change change) {
+        return row.isPresent() && row.get().modRevision() > change.revision();
+    }
+
+    private static TreeEntry at(TreePath path, TreeEntry row) {
+        return new TreeEntry(
+                path,
+                row.isDirectory(),
+                row.valuePreview(),
+                row.valueBytes(),
+                row.expiration(),
+                row.lease(),
+                row.modRevision(),
+                row.createRevision(),
+                row.timeLeft());
+    }
+
+    /** Passes on a page only when it has ended, because another member may send it again. */
+    private static final class Pages implements TreeSink {
+        private final Listing listing;
+        private final List<KeyNode> page = new ArrayList<>();
+
+        Pages(Listing listing) {
+            this.listing = listing;
+        }
+
+        @Override
+        public void entry(KeyRow row) {
+            page.add(row);
+        }
+
+        @Override
+        public void directory(DirectoryNode directory) {
+            if (directory.expires()) {
+                page.add(directory);
+            }
+        }
+
+        @Override
+        public boolean wantsTtl(KeyRow row) {
+            return false;
+        }
+
+        @Override
+        public void pageDiscarded() {
+            page.clear();
+        }
+
+        @Override
+        public void pageEnded(Scan.Page ended) {
+            flush();
+            listing.received(0);
+        }
+
+        void flush() {
+            page.forEach(listing::child);
+            page.clear();
+        }
+    }
+}

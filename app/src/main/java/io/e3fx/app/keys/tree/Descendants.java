@@ -1,0 +1,247 @@
+package io.e3fx.app.keys.tree;
+
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
+import io.e3fx.client.EtcdException;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyAccess.Lookup;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.TreePath;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Reads {@linkplain AllLevels all levels} of at most one directory for its table, and keeps them current from the tree's
+ * watch. The tree loads none of the subdirectories for it. Confined to the FX thread.
+ */
+final class Descendants {
+
+    /** A removal may also remove a directory's contents, so a later put of the same path does not replace it. */
+    private record Changed(TreePath path, boolean isDirectory, boolean isRemoval) {}
+
+    private final Supplier<KeyAccess> source;
+    private final Supplier<List<KeyTree.Change>> recentChanges;
+    private final Function<EtcdException, String> failureMessages;
+    private final Consumer<Children> onChanged;
+    private final DirectoryLoads loads;
+    private final Latest overdueReads;
+
+    /** The changes that the listing in flight may lack, oldest first. */
+    private final SequencedMap<Changed, KeyTree.Change> missed = new LinkedHashMap<>();
+
+    private Optional<AllLevels> levels = Optional.empty();
+    private Optional<KeyTree.Directory> listed = Optional.empty();
+
+    /** Why there are no rows. */
+    private Optional<TreeRow> problem = Optional.empty();
+
+    private Instant nextOverdueRead = Instant.MIN;
+
+    /**
+     * Creates an instance without a directory.
+     *
+     * @param recentChanges the latest changes, without a gap; a lagging member's listing may lack them
+     * @param onChanged gets the previous rows whenever the rows or their status have changed
+     */
+    Descendants(
+            Supplier<KeyAccess> source,
+            Supplier<List<KeyTree.Change>> recentChanges,
+            Background background,
+            Function<EtcdException, String> failureMessages,
+            Consumer<Children> onChanged) {
+        this.source = source;
+        this.recentChanges = recentChanges;
+        this.failureMessages = failureMessages;
+        this.onChanged = onChanged;
+        overdueReads = new Latest(background);
+        loads = new DirectoryLoads(
+                (directory, listing) -> AllLevels.list(source.get(), directory, listing),
+                background,
+                (_, rows) -> progressed(rows),
+                this::loaded,
+                this::notLoaded);
+    }
+
+    Optional<AllLevels> levels() {
+        return levels;
+    }
+
+    Optional<TreePath> directory() {
+        return levels.map(AllLevels::directory);
+    }
+
+    Optional<KeyTree.Directory> listed() {
+        return listed;
+    }
+
+    Children rows() {
+        return listed.map(KeyTree.Directory::children).orElse(Children.none());
+    }
+
+    /** Why the rows are incomplete or may be outdated; absent once they are loaded. */
+    Optional<TreeRow> status() {
+        return problem.or(() -> directory()
+                .flatMap(directory -> loads.progress(directory)
+                        .map(progress -> new TreeRow.Loading(directory, progress.children(), progress.bytes()))));
+    }
+
+    /** Discards the rows, and lists this directory instead, if there is one. */
+    void show(Optional<TreePath> directory) {
+        levels = directory.map(path -> new AllLevels(path, source.get().hiddenPrefix()));
+        Children before = rows();
+        listed = Optional.empty();
+        load();
+        onChanged.accept(before);
+    }
+
+    /** Discards the rows, so that a {@link #reload} does not show them meanwhile. */
+    void clear() {
+        Children before = rows();
+        listed = Optional.empty();
+        onChanged.accept(before);
+    }
+
+    /** Lists the directory again. The rows stay until the new ones have arrived. */
+    void reload() {
+        if (levels.isPresent()) {
+            load();
+            onChanged.accept(rows());
+        }
+    }
+
+    void retryFailed() {
+        if (problem.orElse(null) instanceof TreeRow.Unreadable) {
+            reload();
+        }
+    }
+
+    /** Stops reading, without reporting a change. */
+    void close() {
+        levels = Optional.empty();
+        listed = Optional.empty();
+        load();
+    }
+
+    private void load() {
+        loads.cancelAll();
+        overdueReads.cancel();
+        missed.clear();
+        problem = Optional.empty();
+        levels.ifPresent(wanted -> {
+            recentChanges.get().stream()
+                    .filter(change -> wanted.isAffectedBy(change.key()))
+                    .forEach(this::remember);
+            loads.enqueueFirst(wanted.directory());
+        });
+    }
+
+    void accept(List<Event> events) {
+        levels.ifPresent(wanted -> apply(events.stream()
+                .filter(event -> wanted.isAffectedBy(event.node().path()))
+                .map(KeyTree.Change::of)
+                .toList()));
+    }
+
+    /** Removes the row of a key that has turned out to be e3w's marker of a directory. */
+    void removeMarker(TreeEntry marker) {
+        rows().find(marker.key()).ifPresent(row -> apply(List.of(new KeyTree.Change(row, true, marker.modRevision()))));
+    }
+
+    /** Reads the visible v2 rows that have outlived their TTL, because a refresh of a TTL has no event. */
+    void readOverdue(Instant now, Supplier<List<TreeEntry>> visible) {
+        if (listed.isEmpty() || now.isBefore(nextOverdueRead)) {
+            return;
+        }
+        Instant limit = now.minus(Rereads.GRACE);
+        List<TreeEntry> overdue = visible.get().stream()
+                .flatMap(row -> rows().find(row.key()).stream())
+                .filter(row -> row.expiration().filter(limit::isAfter).isPresent())
+                .distinct()
+                .toList();
+        if (!overdue.isEmpty()) {
+            nextOverdueRead = now.plus(Rereads.OVERDUE_INTERVAL);
+            KeyAccess access = source.get();
+            overdueReads.request(() -> read(access, overdue), this::applyToUnchanged, _ -> {});
+        }
+    }
+
+    private static List<KeyTree.Change> read(KeyAccess access, List<TreeEntry> rows)
+            throws EtcdException, InterruptedException {
+        List<KeyTree.Change> changes = new ArrayList<>();
+        for (TreeEntry row : rows) {
+            Lookup found = access.list(row.key(), Listing.NONE);
+            changes.add(new KeyTree.Change(
+                    found.node().map(TreeEntry::of).orElse(row), found.node().isEmpty(), found.revision()));
+        }
+        return changes;
+    }
+
+    /** A row that the watch has removed during a read must not return. */
+    private void applyToUnchanged(List<KeyTree.Change> changes) {
+        apply(changes.stream()
+                .filter(change -> rows().indexOf(change.key()) >= 0)
+                .toList());
+    }
+
+    private void apply(List<KeyTree.Change> changes) {
+        if (changes.isEmpty()) {
+            return;
+        }
+        if (directory().flatMap(loads::progress).isPresent()) {
+            changes.forEach(this::remember);
+        }
+        listed.ifPresent(rows -> show(rows.children(), rows.isComplete(), changes));
+    }
+
+    private void remember(KeyTree.Change change) {
+        missed.putLast(
+                new Changed(change.key().asPlainPath(), change.entry().isDirectory(), change.isRemoval()), change);
+    }
+
+    private void progressed(Children firstRows) {
+        boolean hasAllRows = listed.filter(KeyTree.Directory::isComplete).isPresent();
+        if (!hasAllRows && firstRows.size() > rows().size()) {
+            show(firstRows, false, missed.values());
+        }
+    }
+
+    private void loaded(TreePath directory, DirectoryLoads.Loaded loaded) {
+        if (loaded.isTooMany()) {
+            fail(new TreeRow.Nothing(directory, TreeRow.Reason.TOO_MANY));
+            return;
+        }
+        List<KeyTree.Change> changes = List.copyOf(missed.values());
+        missed.clear();
+        show(loaded.children(), true, changes);
+    }
+
+    private void notLoaded(TreePath directory, EtcdException failure) {
+        fail(new TreeRow.Unreadable(directory, failureMessages.apply(failure)));
+    }
+
+    private void fail(TreeRow reason) {
+        Children before = rows();
+        problem = Optional.of(reason);
+        listed = Optional.empty();
+        missed.clear();
+        onChanged.accept(before);
+    }
+
+    private void show(Children listing, boolean isComplete, Iterable<KeyTree.Change> changes) {
+        Children before = rows();
+        Children next = listing;
+        for (KeyTree.Change change : changes) {
+            next = levels.orElseThrow().apply(next, change);
+        }
+        listed = Optional.of(new KeyTree.Directory(0, next, isComplete));
+        onChanged.accept(before);
+    }
+}

@@ -185,7 +185,10 @@ class EventFilterWindowTest extends KitWindow {
         driver.advance(Duration.ofSeconds(3));
         assertThat(driver.shows("Revision 8 deleted 5 keys in /jobs")).isTrue();
 
+        driver.click("#revision-leave");
         cluster.compact(5);
+        driver.choose(AppCommand.BROWSE_REVISION);
+        driver.advance(Duration.ofSeconds(1));
         travelTo("5");
         assertThat(driver.shows("The changes of revision 5 have been compacted."))
                 .isTrue();

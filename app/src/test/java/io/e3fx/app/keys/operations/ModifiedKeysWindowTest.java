@@ -55,7 +55,7 @@ class ModifiedKeysWindowTest extends KitWindow {
         selectFailedJobs(api);
         writeJobs("running");
         driver.advance(Duration.ofSeconds(1));
-        driver.expect("no selected row", () -> driver.shows("0 selected"));
+        driver.expect("no selected row", this::selectsNoResult);
     }
 
     @ParameterizedTest
@@ -170,19 +170,25 @@ class ModifiedKeysWindowTest extends KitWindow {
     }
 
     @Test
-    void searchKeepsTheOpenKeysControlsAndTheCountLine() {
+    void searchKeepsTheOpenKeysControls() {
         writeJobs("failed");
         openPage(api);
         driver.reveal("/jobs/1");
         driver.choose(SearchTool.OPEN);
         driver.type("2");
         driver.advance(Duration.ofSeconds(1));
-        driver.expect("the count", () -> driver.shows("0 selected"));
+        driver.expect("no selected row", this::selectsNoResult);
         driver.openTtl();
         driver.expect("the TTL field", () -> driver.isUsable("#ttl-typed"));
         driver.click("#delete");
         confirm();
         assertThat(stored()).contains("/jobs/2").doesNotContain("/jobs/1");
+    }
+
+    private boolean selectsNoResult() {
+        return driver.isUsable("#search-results")
+                && !driver.isUsable("#search-selected")
+                && driver.workspace().keys().selection().count() == 0;
     }
 
     private void selectFailedJobs(ApiVersion version) {

@@ -20,6 +20,8 @@ public interface Scheduler extends InstantSource {
      * exception after it has waited can run compiled code that is no longer valid (JDK-8389310).
      */
     Scheduler SYSTEM = new Scheduler() {
+        private final ExecutorService pool = Executors.newCachedThreadPool(threads("pooled"));
+
         @Override
         public Instant instant() {
             return Instant.now();
@@ -33,6 +35,11 @@ public interface Scheduler extends InstantSource {
         @Override
         public ThreadFactory threads(String name) {
             return Thread.ofPlatform().daemon().name(name).factory();
+        }
+
+        @Override
+        public ExecutorService executor(String name) {
+            return new PooledExecutor(name, pool);
         }
 
         @Override
@@ -92,7 +99,7 @@ public interface Scheduler extends InstantSource {
         return thread;
     }
 
-    /** An executor with one thread per task. The caller closes it. */
+    /** An executor that runs each task at once, on a thread of its own. The caller closes it. */
     default ExecutorService executor(String name) {
         return Executors.newThreadPerTaskExecutor(threads(name));
     }

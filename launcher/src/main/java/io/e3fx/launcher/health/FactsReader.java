@@ -67,7 +67,9 @@ public final class FactsReader {
         ClientOptions plain = ClientOptions.defaults()
                 .withEnvironment(client.environment())
                 .withTunnel(client.tunnel())
-                .withListener(client.listener());
+                .withListener(client.listener())
+                // etcd's metrics have about 165 kB, and 12 kB with gzip.
+                .withHeaders(Map.of("Accept-Encoding", "gzip"));
         this.options = client.tls().map(plain::withTls).orElse(plain);
         this.metricsUrl = metricsUrl;
     }

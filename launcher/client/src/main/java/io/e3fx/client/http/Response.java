@@ -8,7 +8,9 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.HttpHeaders;
 import io.e3fx.json.JsonObject;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.util.Optional;
@@ -16,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.zip.GZIPInputStream;
 
 /**
  * An HTTP response whose body has not been read yet. Confined to one thread, except for {@link #close}.
@@ -66,9 +69,17 @@ public record Response(Endpoint endpoint, int status, HttpHeaders headers, BodyS
         return JsonBody.read(body, limits.maxReplyBytes(), received, reader);
     }
 
-    /** The body as text, at most its first MiB. */
+    /** The body as text, at most its first MiB. A body that the server has compressed with gzip is decompressed. */
     public String text() throws IOException {
-        return new String(body.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8).strip();
+        byte[] bytes = body.readNBytes(MAX_TEXT_BYTES);
+        boolean isGzip = headers.firstValue("Content-Encoding").orElse("").equalsIgnoreCase("gzip");
+        // The response to a HEAD request names the encoding too.
+        if (isGzip && bytes.length > 0) {
+            try (InputStream decompressed = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
+                bytes = decompressed.readNBytes(MAX_TEXT_BYTES);
+            }
+        }
+        return new String(bytes, StandardCharsets.UTF_8).strip();
     }
 
     /** Reads the body as text, whatever the status. */

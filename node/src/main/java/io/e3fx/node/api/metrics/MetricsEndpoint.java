@@ -14,14 +14,19 @@ import io.e3fx.node.v2.V2Store;
 import io.e3fx.node.v3.V3Store;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 
-/** Serves {@code /metrics} in the Prometheus text format. Thread-safe. */
+/** Serves {@code /metrics} in the Prometheus text format, compressed with gzip on request, as etcd does. Thread-safe. */
 final class MetricsEndpoint {
+    private static final int GZIP_BUFFER_BYTES = 1 << 13;
+
     private final ServedMember member;
     private final IntSupplier v2Watchers;
     private final IntSupplier v3Watchers;
@@ -35,13 +40,24 @@ final class MetricsEndpoint {
     void respond(ServerExchange exchange) {
         exchange.onPool(() -> {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream(1 << 15);
-            try {
-                member.stats().metrics().writeTo(bytes, status());
+            boolean isGzip = acceptsGzip(exchange);
+            try (OutputStream out = isGzip ? new GZIPOutputStream(bytes, GZIP_BUFFER_BYTES) : bytes) {
+                member.stats().metrics().writeTo(out, status());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
+            if (isGzip) {
+                exchange.addHeader("Content-Encoding", "gzip");
+            }
             exchange.respond(200, ContentType.METRICS, ByteBuffer.wrap(bytes.toByteArray()));
         });
+    }
+
+    private static boolean acceptsGzip(ServerExchange exchange) {
+        String encodings = exchange.header("Accept-Encoding").orElse("");
+        return Stream.of(encodings.split(",", -1))
+                .map(String::strip)
+                .anyMatch(encoding -> encoding.equals("gzip") || encoding.startsWith("gzip;"));
     }
 
     private MemberStatus status() {

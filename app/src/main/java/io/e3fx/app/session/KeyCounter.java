@@ -10,10 +10,14 @@ import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /** Maintains the key count of a keyspace that the user has not opened. It recounts only after a change. Used by one thread. */
 public final class KeyCounter {
+
+    /** The second probe finds an entry that a member had committed, but not yet applied, at the first. */
+    private static final int PROBES_PER_CHANGE = 2;
 
     private final ClusterClient client;
     private final TreePath directory;
@@ -22,11 +26,32 @@ public final class KeyCounter {
     private long countedIndex = -1;
     private long changedIndex;
     private Instant nextCount = Instant.MIN;
+    private List<Long> probedRaftIndexes = List.of();
+    private int probes;
 
     KeyCounter(ClusterClient client, TreePath directory, InstantSource clock) {
         this.client = client;
         this.directory = directory;
         this.clock = clock;
+    }
+
+    /**
+     * Like {@link #update()}, but sends nothing while the Raft indexes stand still, because every write has an entry.
+     *
+     * @param raftIndexes the members' indexes; empty if they are unknown
+     */
+    Optional<KeyCount> update(List<Long> raftIndexes) throws EtcdException, InterruptedException {
+        if (raftIndexes.isEmpty() || !raftIndexes.equals(probedRaftIndexes)) {
+            probedRaftIndexes = raftIndexes;
+            probes = 0;
+        }
+        if (probes == PROBES_PER_CHANGE) {
+            return count;
+        }
+        Optional<KeyCount> updated = update();
+        boolean isCurrent = !isOutdated() && updated.equals(count);
+        probes = isCurrent ? probes + 1 : 0;
+        return updated;
     }
 
     /**

@@ -20,6 +20,7 @@ import io.e3fx.client.transport.Endpoint;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -184,7 +185,10 @@ public final class Keyspaces implements AutoCloseable {
 
     private void update(ApiVersion api, KeyCounter counter) throws EtcdException, InterruptedException {
         try {
-            report(api, counter.update());
+            List<Long> raftIndexes = Optional.ofNullable(opened.get(shown))
+                    .map(keyspace -> keyspace.session.raftIndexes())
+                    .orElse(List.of());
+            report(api, counter.update(raftIndexes));
         } catch (UnavailableException _) {
             // Keep the last count. The page reports the outage.
             served(api);

@@ -63,6 +63,7 @@ import io.e3fx.launcher.health.MemberFacts;
 import io.e3fx.launcher.transfer.DatabaseGauge;
 import io.e3fx.launcher.usage.ClusterScan;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -268,6 +269,18 @@ public final class Session implements KeyspaceSession, RawRequests {
     /** The endpoints that are in use. */
     List<Endpoint> endpoints() {
         return client.endpoints();
+    }
+
+    /** The members' Raft indexes at the last poll; empty unless each member has reported its own. */
+    List<Long> raftIndexes() {
+        List<Long> indexes = new ArrayList<>();
+        for (ObservedMember member : lastPoll.members()) {
+            if (member.raftIndex().isEmpty() || member.published().isPresent()) {
+                return List.of();
+            }
+            indexes.add(member.raftIndex().getAsLong());
+        }
+        return indexes;
     }
 
     /** Resumes or pauses the poll of the members. */

@@ -18,6 +18,7 @@ import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestMember;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,6 +48,25 @@ class IdleWindowTest extends KitWindow {
     @BeforeEach
     void useThreeMembers() {
         cluster = kit.cluster(3);
+    }
+
+    @Test
+    void visibleTabReadsNoKeysUntilTheRaftIndexMoves() {
+        cluster = local;
+        driver.click("#start-local");
+        driver.requireLive(ApiVersion.V3);
+        seconds(30);
+
+        List<String> idle = requestsIn(60);
+
+        assertThat(idle).doesNotContain("HEAD");
+        assertThat(Collections.frequency(idle, "Status")).isGreaterThanOrEqualTo(3 * 60);
+        assertThat(Collections.frequency(idle, "Range"))
+                .as("the reads of the health checks")
+                .isLessThan(60);
+
+        cluster.putV2("/new", "1");
+        assertThat(requestsIn(2)).contains("HEAD", "Range");
     }
 
     @Test

@@ -118,6 +118,18 @@ class KeyspacesTest {
     }
 
     @Test
+    void countsKeysOfOtherApiAfterIdleTime() throws Exception {
+        ConnectionSettings access = access(MemberFlags.DEFAULT);
+        open(keyspaces(), access);
+        kit.clock().advance(Duration.ofMinutes(1));
+
+        put(client(access.with(ApiVersion.V2)), "/a");
+        kit.clock().advance(Duration.ofSeconds(2));
+
+        assertThat(counts.of(ApiVersion.V2)).isEqualTo(count(1, Precision.EXACT));
+    }
+
+    @Test
     void recountsKeysOnlyAfterChangeAndDelay() throws Exception {
         ConnectionSettings access = access(MemberFlags.DEFAULT.withoutV2());
         ClusterClient writer = client(access);

@@ -2,6 +2,7 @@ package io.e3fx.app.session.members;
 
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Reply;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.cluster.MemberPoller.Response;
@@ -13,6 +14,8 @@ import io.e3fx.client.members.TwinCheck;
 import io.e3fx.client.transport.Endpoint;
 import java.time.Instant;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.Lock;
@@ -39,6 +42,11 @@ public final class MemberPollLoop implements Runnable {
 
     /** Guarded by {@link #observing}. */
     private boolean isFirstSearch;
+
+    /** The status with which each address has last served a read. */
+    private final Map<Endpoint, Position> readAt = new ConcurrentHashMap<>();
+
+    private record Position(String memberId, OptionalLong raftTerm, OptionalLong raftIndex, OptionalLong etcdIndex) {}
 
     /** Whether the credentials were rejected during the current poll. */
     private volatile boolean isDenied;
@@ -166,14 +174,24 @@ public final class MemberPollLoop implements Runnable {
     /**
      * Reads the member's revision and Raft index, and adds them to its status response. If this read fails, returns the
      * response unchanged, so that the member still counts as up.
+     *
+     * <p>A v3 status has these indexes, so there the read only tests the login. Only a Raft entry can revoke that.
      */
     private Response withIndexes(Response response) throws InterruptedException {
         if (watch.isSuspended()) {
             return response;
         }
+        Reply<?> status = response.stats();
+        Position position =
+                new Position(response.memberId(), status.raftTerm(), status.raftIndex(), status.etcdIndex());
+        if (status.raftIndex().isPresent() && position.equals(readAt.get(status.endpoint()))) {
+            return response;
+        }
         try {
-            return poller.withIndexes(
-                    response.stats().endpoint(), response, access.start().range());
+            Response indexed = poller.withIndexes(
+                    status.endpoint(), response, access.start().range());
+            readAt.put(status.endpoint(), position);
+            return indexed;
         } catch (EtcdException failure) {
             if (failure.mayNeedLogin()) {
                 isDenied = true;

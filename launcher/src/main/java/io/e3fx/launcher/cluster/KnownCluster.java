@@ -543,10 +543,18 @@ public final class KnownCluster {
     }
 
     private ClusterStatus.Ownership ownership() {
-        if (OwnerLink.isOwned(files)) {
+        if (isOwnedHere() || OwnerLink.isOwned(files)) {
             return ClusterStatus.Ownership.OWNED;
         }
         return files.isDetached() ? ClusterStatus.Ownership.DETACHED : ClusterStatus.Ownership.NONE;
+    }
+
+    /** Spares an owner from connecting to its own port. The lock alone is also held to configure or wipe a cluster. */
+    private boolean isOwnedHere() {
+        return OwnerLock.isHeldHere(files)
+                && Files.exists(files.commandPortFile())
+                && files.ownerPid()
+                        .equals(OptionalLong.of(ProcessHandle.current().pid()));
     }
 
     private OptionalLong ownerPid(ClusterStatus.Ownership ownership) {

@@ -15,10 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The file lock that makes a process the owner of a cluster. */
 final class OwnerLock {
@@ -30,9 +30,9 @@ final class OwnerLock {
 
     /**
      * The lock files that this process has open, by real path. None may be opened twice, because closing any channel to a
-     * file releases the whole process's lock on it. Guarded by {@link ClustersLock}.
+     * file releases the whole process's lock on it. Changed only under the {@link ClustersLock}.
      */
-    private static final Map<Path, FileChannel> IN_THIS_PROCESS = new HashMap<>();
+    private static final Map<Path, FileChannel> IN_THIS_PROCESS = new ConcurrentHashMap<>();
 
     private OwnerLock() {}
 
@@ -83,6 +83,20 @@ final class OwnerLock {
         }
     }
 
+    /** Whether this process holds the cluster's lock. Does not open the lock file. */
+    static boolean isHeldHere(ClusterFiles files) {
+        try {
+            FileChannel channel = IN_THIS_PROCESS.get(realPath(files));
+            return channel != null && channel.isOpen();
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private static Path realPath(ClusterFiles files) throws IOException {
+        return files.folder().toRealPath().resolve(files.lock().getFileName());
+    }
+
     /** The owner file lists the addresses of all members, even those that another program has. */
     private static ClusterInUseException withOwnAddresses(ClusterInUseException e, ClusterFiles files) {
         List<Endpoint> own = new KnownCluster(files.folder()).endpoints();
@@ -96,7 +110,7 @@ final class OwnerLock {
     }
 
     private static FileChannel lockFile(ClusterFiles files) throws IOException, ClusterException {
-        Path path = files.folder().toRealPath().resolve(files.lock().getFileName());
+        Path path = realPath(files);
         FileChannel earlier = IN_THIS_PROCESS.get(path);
         if (earlier != null) {
             if (earlier.isOpen()) {

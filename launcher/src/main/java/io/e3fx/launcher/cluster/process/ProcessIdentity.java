@@ -27,12 +27,14 @@ public record ProcessIdentity(long pid, Instant startedAt, Optional<String> star
 
     /** The process, if it still runs. */
     public Optional<ProcessHandle> find() {
-        return ProcessHandle.of(pid)
-                .filter(ProcessHandle::isAlive)
-                .filter(process -> matches(of(process)) && !Signals.isZombie(pid));
+        return ProcessHandle.of(pid).filter(this::matches);
     }
 
-    private boolean matches(ProcessIdentity now) {
-        return startTime.isPresent() ? startTime.equals(now.startTime) : startedAt.equals(now.startedAt);
+    private boolean matches(ProcessHandle process) {
+        if (startTime.isPresent()) {
+            // A process that has exited has no start time.
+            return startTime.equals(ProcessStartTime.of(pid));
+        }
+        return process.isAlive() && startedAt.equals(of(process).startedAt) && !Signals.isZombie(pid);
     }
 }

@@ -19,15 +19,20 @@ final class ProcessStartTime {
      */
     private static final int START_TIME = 22 - 3;
 
+    private static final Optional<String> BOOT_ID = read(PROC.resolve("sys/kernel/random/boot_id"));
+
     private ProcessStartTime() {}
 
     /** Returns the start time of the process, or empty if it does not exist or the system is not Linux. */
     static Optional<String> of(long pid) {
+        return BOOT_ID.flatMap(boot -> read(PROC.resolve(Long.toString(pid)).resolve("stat"))
+                .flatMap(ProcessStartTime::ticks)
+                .map(ticks -> boot + "/" + ticks));
+    }
+
+    private static Optional<String> read(Path file) {
         try {
-            String boot =
-                    Files.readString(PROC.resolve("sys/kernel/random/boot_id")).strip();
-            return ticks(Files.readString(PROC.resolve(Long.toString(pid)).resolve("stat")))
-                    .map(ticks -> boot + "/" + ticks);
+            return Optional.of(Files.readString(file).strip());
         } catch (IOException _) {
             return Optional.empty();
         }

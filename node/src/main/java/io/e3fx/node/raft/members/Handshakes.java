@@ -82,6 +82,26 @@ final class Handshakes {
         });
     }
 
+    /** Whether the next {@link #tick} would send a handshake to a known peer. */
+    boolean isAnyDue() {
+        for (Contact contact : contacts.values()) {
+            if (contact.isDue(nanoTime.getAsLong(), interval(contact))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether each peer has welcomed this member's last handshake, and no caller waits for further responses. */
+    boolean areAllWelcome() {
+        for (Contact contact : contacts.values()) {
+            if (contact.view().filter(view -> view.verdict() == Verdict.WELCOME).isEmpty()) {
+                return false;
+            }
+        }
+        return nanoTime.getAsLong() - fastUntilNanos >= 0;
+    }
+
     private Duration interval(Contact contact) {
         long now = nanoTime.getAsLong();
         boolean isNew = now - startNanos < intervals.fastPeriod().toNanos() && !contact.hasAccepted();
@@ -226,7 +246,7 @@ final class Handshakes {
          * pass its outcome to {@link #onResponse}.
          */
         synchronized boolean startIfDue(long now, Duration interval) {
-            if (isCalling || (!isDue && now - calledNanos < interval.toNanos())) {
+            if (!isDue(now, interval)) {
                 return false;
             }
             isCalling = true;
@@ -235,6 +255,10 @@ final class Handshakes {
             current = next;
             next = new CompletableFuture<>();
             return true;
+        }
+
+        synchronized boolean isDue(long now, Duration interval) {
+            return !isCalling && (isDue || now - calledNanos >= interval.toNanos());
         }
 
         synchronized CompletableFuture<Void> refresh() {

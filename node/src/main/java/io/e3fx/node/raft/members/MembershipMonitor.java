@@ -57,6 +57,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     private final VoterReconciler reconciler;
     private final ElectionGate gate;
     private final BootstrapVoteGate voteGate;
+    private final CheckPace pace = new CheckPace();
 
     /** Delays the first election. Present only on the member that campaigns first; see {@link FirstElection}. */
     private final Optional<StartupQuorum> startupQuorum;
@@ -157,9 +158,6 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         if (parts.control().assumeFollowerRole()) {
             gate.markClosed();
         }
-        // Scheduled separately, because it measures time, and tick() also runs on demand.
-        var _ = thread.scheduleWithFixedDelay(
-                this::checkLeader, 0, limits.tickInterval().toMillis(), TimeUnit.MILLISECONDS);
         var _ = thread.scheduleWithFixedDelay(
                 this::tick, 0, limits.tickInterval().toMillis(), TimeUnit.MILLISECONDS);
         isStarted = true;
@@ -220,19 +218,32 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         return requests;
     }
 
-    private void checkLeader() {
-        RatisControl control = parts.control();
+    private void tick() {
         try {
-            if (parts.leader().tick(control.configuration(), control.respondingFollowers())) {
-                log.warn("stepping down, because a majority of the voters does not respond");
-                var _ = control.stepDown();
+            VoterConfiguration voters = parts.control().configuration();
+            checkLeader(voters);
+            boolean isWaiting = !isAdmitted || hasUnknownCaller || isLeaving || reconciler.isBusy();
+            long raftIndex = parts.consensus().applied().raftIndex();
+            if (pace.isQuiet(raftIndex, voters, isWaiting || !handshakes.areAllWelcome()) && !handshakes.isAnyDue()) {
+                return;
             }
         } catch (RuntimeException e) {
             log.warn("leader monitoring failed", e);
         }
+        tryCheck();
     }
 
-    private void tick() {
+    /** Runs at every tick and at no other time, because it measures time. */
+    private void checkLeader(VoterConfiguration voters) {
+        RatisControl control = parts.control();
+        Set<MemberId> responding = voters.isReadyLeader() ? control.respondingFollowers() : Set.of();
+        if (parts.leader().tick(voters, responding)) {
+            log.warn("stepping down, because a majority of the voters does not respond");
+            var _ = control.stepDown();
+        }
+    }
+
+    private void tryCheck() {
         try {
             check();
         } catch (RuntimeException e) {
@@ -387,7 +398,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
         parts.links().retryNow(caller);
         try {
-            thread.execute(this::tick);
+            thread.execute(this::tryCheck);
         } catch (RejectedExecutionException e) {
             log.debug("this member is stopping", e);
         }

@@ -25,6 +25,7 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
 
 /** Queries and controls Ratis's voter configuration and elections. Thread-safe and non-blocking. */
 public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.Ratis {
@@ -33,6 +34,10 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
     private final Duration stepDownTimeout;
     private final ClientId clientId = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
+    private volatile @Nullable VoterIds lastVoterIds;
+
+    /** The parsed IDs of an immutable configuration, which every tick and every linearizable read needs. */
+    private record VoterIds(RaftConfiguration source, Set<MemberId> current, Set<MemberId> previous) {}
 
     /**
      * Creates a controller.
@@ -51,12 +56,25 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
         // LeadershipCheck relies on the order of the following reads: first the voters, then the role, then the term.
         RaftConfiguration configuration = division.get().getRaftConf();
         long committed = division.get().getRaftLog().getLastCommittedIndex();
+        VoterIds voters = voterIds(configuration);
         return new VoterConfiguration(
                 isReadyLeader(),
                 info.getCurrentTerm(),
-                ids(configuration.getCurrentPeers()),
-                ids(configuration.getPreviousPeers()),
+                voters.current(),
+                voters.previous(),
                 configuration.getLogEntryIndex() >= 0 && configuration.getLogEntryIndex() <= committed);
+    }
+
+    private VoterIds voterIds(RaftConfiguration configuration) {
+        VoterIds known = lastVoterIds;
+        if (known == null || !known.source().equals(configuration)) {
+            known = new VoterIds(
+                    configuration,
+                    Set.copyOf(ids(configuration.getCurrentPeers())),
+                    Set.copyOf(ids(configuration.getPreviousPeers())));
+            lastVoterIds = known;
+        }
+        return known;
     }
 
     private static Set<MemberId> ids(Collection<RaftPeer> peers) {

@@ -108,6 +108,11 @@ final class VoterReconciler {
         return votes;
     }
 
+    /** Whether a step is in progress, or replication seems to have stalled. */
+    boolean isBusy() {
+        return step != null || isStalled;
+    }
+
     /** Takes at most one reconciliation step. */
     void tick() {
         // The Votes record built below pairs a Raft index with the voters, and the voters must be at least as new as

@@ -64,6 +64,22 @@ class HandshakesTest {
     }
 
     @Test
+    void needsNoTickBetweenHandshakesThatAreWelcome() {
+        tick();
+        assertThat(handshakes.areAllWelcome()).isFalse();
+        respondToAll(Verdict.WELCOME);
+        nanos += 99;
+        assertThat(handshakes.areAllWelcome()).isTrue();
+        assertThat(handshakes.isAnyDue()).isFalse();
+
+        nanos += 1;
+        assertThat(handshakes.isAnyDue()).isTrue();
+        tick();
+        respondToAll(Verdict.REMOVED);
+        assertThat(handshakes.areAllWelcome()).isFalse();
+    }
+
+    @Test
     void retriesHandshakeIfSendingThrows() {
         canCall = false;
         tick();

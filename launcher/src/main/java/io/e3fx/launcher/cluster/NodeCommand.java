@@ -20,9 +20,10 @@ import java.util.regex.Pattern;
  *
  * @param arguments the executable and its arguments for a manual start. A member started this way ignores standard
  *     input.
+ * @param ownedOptions JVM options that a manual start lacks, because its user may change the addresses
  * @param detachedMarker a file whose existence lets the member keep running after its owner exits
  */
-public record NodeCommand(List<String> arguments, Path detachedMarker) {
+public record NodeCommand(List<String> arguments, List<String> ownedOptions, Path detachedMarker) {
 
     private static final String EXIT_ON_STDIN_CLOSE = "--exit-on-stdin-close";
 
@@ -39,8 +40,7 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
     private static final Set<String> EXCLUDED_VARIABLES =
             Set.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS", "_JPACKAGE_LAUNCHER", "NOTIFY_SOCKET");
 
-    // These timeouts are shorter than etcd's defaults, because local members communicate over loopback.
-    private static final String HEARTBEAT_MILLIS = "50";
+    /** Half of etcd's default, because local members communicate over loopback. It is five default heartbeats. */
     private static final String ELECTION_MILLIS = "500";
 
     /**
@@ -54,15 +54,25 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
      */
     private static final String RETAINED_SNAPSHOTS = "2";
 
+    /**
+     * Maps the AOT cache at the address for which it was created, so that the members share its pages instead of each
+     * relocating a copy. This gives up the randomization of that address.
+     */
+    private static final String FIXED_CACHE_ADDRESS = "-XX:ArchiveRelocationMode=0";
+
     private static final Pattern SECRET_FLAG = Pattern.compile("^([a-z-]*(?:token|password))=.*");
 
     public NodeCommand {
         arguments = List.copyOf(arguments);
+        ownedOptions = List.copyOf(ownedOptions);
     }
 
     public static NodeCommand of(NodeRuntime runtime, ClusterLayout cluster, MemberLayout member) {
+        // Peers always connect over loopback, and ExtraFlags allows no further listener.
+        boolean isOnlyOnLoopback = cluster.settings().exposedAddress().isEmpty();
         return new NodeCommand(
                 runtime.command(heapOptions(cluster.settings().memory()), flags(cluster, member)),
+                isOnlyOnLoopback ? List.of(FIXED_CACHE_ADDRESS) : List.of(),
                 new ClusterFiles(cluster.folder()).detachedMarker());
     }
 
@@ -103,7 +113,7 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
         List<String> given =
                 cluster.settings().memberFlags().stream().map(ExtraFlags::name).toList();
         if (!given.contains("heartbeat-interval") && !given.contains("election-timeout")) {
-            flags.addAll(List.of("--heartbeat-interval", HEARTBEAT_MILLIS, "--election-timeout", ELECTION_MILLIS));
+            flags.addAll(List.of("--election-timeout", ELECTION_MILLIS));
         }
         if (compactsNearQuota(cluster.settings().memberFlags())) {
             flags.addAll(
@@ -168,6 +178,8 @@ public record NodeCommand(List<String> arguments, Path detachedMarker) {
     List<String> ownedArguments() {
         List<String> all = new ArrayList<>(DetachedProcess.commandPrefix());
         all.addAll(arguments);
+        // These follow the option file, which unlocks them.
+        all.addAll(all.indexOf("-jar"), ownedOptions);
         all.addAll(List.of(EXIT_ON_STDIN_CLOSE, STAY_FILE, detachedMarker.toString(), FAULT_INJECTION));
         return all;
     }

@@ -62,6 +62,9 @@ final class NodeCacheIT {
         assertThat(versions(cached, "-XX:AOTMode=on", "-Xlog:class+load"))
                 .contains("etcd Version:")
                 .containsPattern("io\\.e3fx\\.node\\.Main source: shared objects file");
+        assertThat(versions(cached, "-XX:AOTMode=on", "-XX:ArchiveRelocationMode=0", "-Xlog:class+load"))
+                .as("a member that listens only on loopback")
+                .containsPattern("io\\.e3fx\\.node\\.Main source: shared objects file");
 
         Files.setLastModifiedTime(runtime.nodeJar(), FileTime.from(Instant.EPOCH));
         assertThat(NodeCache.file(runtime.nodeLib(), runtime.javaHome())).doesNotExist();

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,8 +49,6 @@ class NodeCommandTest {
                         "etcd1=http://127.0.0.1:2380,etcd2=http://127.0.0.1:22380",
                         "--initial-cluster-state",
                         "new",
-                        "--heartbeat-interval",
-                        "50",
                         "--election-timeout",
                         "500",
                         "--auto-compaction-mode",
@@ -77,6 +77,25 @@ class NodeCommandTest {
     void usesAotCacheIfPresent() {
         assertThat(RUNTIME.withCache(Path.of("/opt/node.aot")).command(List.of(), List.of("--name", "x")))
                 .containsSubsequence("-XX:AOTCache=/opt/node.aot", "-jar", "--name", "x");
+    }
+
+    @Test
+    void onlyMembersOnLoopbackMapTheCacheAtAFixedAddress() throws Exception {
+        String fixed = "-XX:ArchiveRelocationMode=0";
+
+        assertThat(ownedArguments(Optional.empty()))
+                .containsSubsequence("@/opt/it's/lib/node/jvm.options", fixed, "-jar");
+        assertThat(ownedArguments(Optional.of(ListenAddress.parse("::1")))).contains(fixed);
+        assertThat(ownedArguments(Optional.of(ListenAddress.ALL))).doesNotContain(fixed);
+        assertThat(ownedArguments(Optional.of(ListenAddress.parse("172.17.0.1"))))
+                .doesNotContain(fixed);
+    }
+
+    private static List<String> ownedArguments(Optional<ListenAddress> listen) throws Exception {
+        ClusterRecord record = ClusterRecord.bootstrap(ClusterSpec.defaultPorts());
+        ClusterLayout layout = ClusterLayout.of(
+                Path.of("/data/default"), record.with(record.settings().changedBy(ClusterSpec.ANY.withListen(listen))));
+        return NodeCommand.of(RUNTIME, layout, layout.members().getFirst()).ownedArguments();
     }
 
     @Test

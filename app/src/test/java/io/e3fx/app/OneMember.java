@@ -111,6 +111,11 @@ public final class OneMember implements AutoCloseable {
         return new OneMember(program, folder, 0);
     }
 
+    /** Starts one of our members that advertises {@code advertisedPort} but listens on a different port. */
+    public static OneMember ofOurs(Path folder, int advertisedPort) throws IOException {
+        return new OneMember(ours(), folder, advertisedPort);
+    }
+
     /** Starts a real etcd that advertises {@code advertisedPort} but listens on a different port. */
     public static OneMember ofEtcd(Path folder, int advertisedPort) throws IOException {
         return new OneMember(etcd(), folder, advertisedPort);
@@ -136,7 +141,12 @@ public final class OneMember implements AutoCloseable {
 
     /** The member's resident memory without the mapped database file. Works only on Linux. */
     public long anonymousBytes() throws IOException {
-        return Files.readAllLines(Path.of("/proc", String.valueOf(process.pid()), "status")).stream()
+        return anonymousBytes(process.pid());
+    }
+
+    /** Like {@link #anonymousBytes()}, for any process. */
+    public static long anonymousBytes(long pid) throws IOException {
+        return Files.readAllLines(Path.of("/proc", String.valueOf(pid), "status")).stream()
                 .filter(line -> line.startsWith("RssAnon:"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10)
                 .sum();

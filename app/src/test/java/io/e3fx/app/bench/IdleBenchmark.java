@@ -2,8 +2,10 @@ package io.e3fx.app.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.CuttableProxy;
 import io.e3fx.app.Goal;
 import io.e3fx.app.GoalChecks;
+import io.e3fx.app.OneMember;
 import io.e3fx.app.ProcessDriver;
 import io.e3fx.app.Wiring;
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -11,6 +13,12 @@ import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.launcher.cluster.ClusterHome;
+import io.e3fx.launcher.cluster.LocalCluster;
+import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.files.ClusterFiles;
+import io.e3fx.launcher.cluster.spec.ClusterName;
+import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.testkit.ExternalProgram;
 import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
@@ -30,12 +38,14 @@ import javafx.stage.Stage;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** Measures the requests and the CPU time of an idle app with three members of real etcd, which count the requests. */
+/** Measures what an idle app and an idle local cluster cost, beside real etcd. */
 @ExtendWith(FxExtension.class)
 class IdleBenchmark {
 
@@ -58,7 +68,9 @@ class IdleBenchmark {
     private Wiring wiring;
 
     @Start
-    void start(Stage shown) {
+    void start(Stage shown) throws Exception {
+        LocalCluster.open(localFolder(), ClusterSpec.of(3, FreePorts.next()), NodeRuntime.find(), _ -> {})
+                .close();
         stage = shown;
         wiring = new Wiring(stage, Optional.of(home), Settings.defaults());
         wiring.window().show();
@@ -89,6 +101,71 @@ class IdleBenchmark {
             processes.forEach(process -> process.destroyForcibly().onExit().join());
             driver.close();
         }
+    }
+
+    /** Measures from the second minute on, as the members compile their startup code in the first. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void measuresLocalCluster(FxRobot robot, @TempDir Path data) throws Exception {
+        ProcessDriver driver = new ProcessDriver(robot, wiring);
+        try {
+            startEtcd(data);
+            driver.click("#start-local");
+            driver.requireLive(ApiVersion.V3);
+            Thread.sleep(Duration.ofMinutes(1));
+            List<ProcessHandle> local = new ClusterFiles(localFolder()).runningProcesses();
+            assertThat(local).hasSize(3);
+            List<ProcessHandle> ours = new ArrayList<>(local);
+            ours.add(ProcessHandle.current());
+            List<ProcessHandle> etcd = processes.stream().map(Process::toHandle).toList();
+            double oursBefore = cpuSeconds(ours);
+            double etcdBefore = cpuSeconds(etcd);
+
+            Thread.sleep(Duration.ofSeconds(SECONDS));
+
+            goals.addRatio(Goal.IDLE_LOCAL_CPU, cpuSeconds(ours) - oursBefore, cpuSeconds(etcd) - etcdBefore);
+            for (ProcessHandle member : local) {
+                goals.addCount(Goal.IDLE_MEMBER_MEMORY, OneMember.anonymousBytes(member.pid()) / (double) (1 << 20));
+            }
+        } finally {
+            processes.forEach(process -> process.destroyForcibly().onExit().join());
+            driver.close();
+        }
+    }
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void measuresTrafficFromOneMember(FxRobot robot, @TempDir Path data) throws Exception {
+        ProcessDriver driver = new ProcessDriver(robot, wiring);
+        try (CuttableProxy toEtcd = new CuttableProxy();
+                CuttableProxy toOurs = new CuttableProxy();
+                OneMember etcd = OneMember.ofEtcd(data.resolve("etcd"), toEtcd.port());
+                OneMember ours = OneMember.ofOurs(data.resolve("ours"), toOurs.port())) {
+            goals.addCount(Goal.IDLE_ETCD_TRAFFIC, kilobytesPerMinute(driver, etcd, toEtcd));
+            goals.addCount(Goal.IDLE_TRAFFIC, kilobytesPerMinute(driver, ours, toOurs));
+        } finally {
+            driver.close();
+        }
+    }
+
+    private double kilobytesPerMinute(ProcessDriver driver, OneMember member, CuttableProxy link)
+            throws InterruptedException {
+        link.connect(member.awaitReady().port());
+        ConnectionSettings access =
+                ConnectionSettings.of(Endpoint.parseList(link.url())).with(ApiVersion.V3);
+        driver.robot().interact(() -> wiring.window().openRemote(access));
+        driver.requireLive(ApiVersion.V3);
+        Thread.sleep(WARM_UP);
+        long before = link.responseBytes();
+        Thread.sleep(Duration.ofSeconds(SECONDS));
+        long bytes = link.responseBytes() - before;
+        assertThat(bytes).isPositive();
+        return bytes / 1e3 * 60 / SECONDS;
+    }
+
+    private Path localFolder() {
+        return new ClusterHome(home).folder(ClusterName.DEFAULT);
     }
 
     private static List<Endpoint> threeAddresses() {
@@ -136,6 +213,10 @@ class IdleBenchmark {
                 .mapToDouble(member -> cpuSeconds(member.toHandle()))
                 .average()
                 .orElseThrow();
+    }
+
+    private static double cpuSeconds(List<ProcessHandle> all) {
+        return all.stream().mapToDouble(IdleBenchmark::cpuSeconds).sum();
     }
 
     private static double cpuSeconds(ProcessHandle process) {

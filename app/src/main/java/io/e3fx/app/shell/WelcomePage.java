@@ -216,7 +216,8 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         address.setOnAction(_ -> connect());
         Latest blinking = new Latest(context.background());
         subscriptions.add(blinking::cancel);
-        address.focusedProperty().subscribe((_, _) -> blinking.run(MAX_IDLE_BLINKING, () -> true, _ -> restCaret()));
+        subscriptions.add(address.focusedProperty()
+                .subscribe((_, _) -> blinking.run(MAX_IDLE_BLINKING, () -> true, _ -> restCaret())));
         Button options = Nodes.button(
                 texts.get("connect.options"), () -> connecting.showOptions(address.getText()), Styles.FLAT);
         options.setId("connect-options");

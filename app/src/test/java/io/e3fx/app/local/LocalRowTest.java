@@ -73,6 +73,7 @@ class LocalRowTest implements LocalRow.Actions {
 
     @AfterEach
     void tearDown(FxRobot robot) {
+        robot.interact(row::close);
         robot.interact(model::close);
         control.close();
         executor.close();

@@ -243,7 +243,7 @@ class RestoreLeasesWindowTest extends KitWindow {
 
         driver.choose(ChangesTool.UNDO);
 
-        driver.expect("the reason", () -> driver.showsToast("Its lease, or the one that it was to get, has expired"));
+        driver.expect("the reason", () -> driver.showsToast("Its lease has expired or was revoked"));
         assertThat(cluster.entry("/lock")).isEmpty();
     }
 

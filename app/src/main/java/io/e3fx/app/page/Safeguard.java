@@ -286,8 +286,9 @@ public final class Safeguard {
         Button lift = action("lift-guard", Icon.EDIT, "readOnly.lift", this::allow);
         Button protect = action(
                 "reinstate-guard", Icon.CHECK, AppCommand.PROTECT_KEYS.textKey(), cluster.kubernetesGuard()::reinstate);
-        return Nodes.row(
-                "safeguards",
+        HBox row = Nodes.row("safeguards");
+        Nodes.addLazily(
+                row,
                 Nodes.shownWhen(
                         chip("kubernetes-guard", Icon.BOOK, "readOnly.guarded.title", "readOnly.KUBERNETES", lift),
                         isGuardIn(KubernetesGuard.State.GUARDING)),
@@ -311,6 +312,7 @@ public final class Safeguard {
                         isUnlocked),
                 unverified,
                 Nodes.shownWhen(chip("production-mark", Icon.ERROR, "production.mark", "production.effect"), isMarked));
+        return row;
     }
 
     private Node chip(String id, Icon icon, String title, String sentence, Node... actions) {

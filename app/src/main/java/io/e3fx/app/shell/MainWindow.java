@@ -147,8 +147,10 @@ public final class MainWindow implements AutoCloseable {
                 () -> workspace().filter(page -> !page.isCovered()),
                 context.texts());
         register();
+        VBox top = new VBox();
+        Nodes.addLazily(top, menu.bar(), diagnostics.banner());
         BorderPane root = new BorderPane(
-                tabsWithThemeButton(), new VBox(menu.bar(), diagnostics.banner()), null, statusLine.bar(), null);
+                tabsWithThemeButton(), top, null, statusLine.bar(), null);
         root.getStyleClass().add("window");
         toasts.keepInside(shown.flatMap(page -> page.map(Workspace::toastArea).orElse(null)));
         subscriptions.add(tabs.onChange(toasts::updateNames));

@@ -1,5 +1,11 @@
 package io.e3fx.app;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.control.ToggleButton;
+import javafx.stage.WindowEvent;
 import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.local.LocalClusterControl;
@@ -26,8 +32,9 @@ import javafx.stage.Stage;
 import javafx.util.Duration;
 
 /**
- * The training run for the AOT cache: starts a cluster, loads the samples, and opens a key through both APIs. The JVM
- * records the classes that are loaded, and the cache halves the startup time.
+ * The training run for the AOT cache: starts a cluster, loads the samples, opens a key through both APIs, and shows
+ * every page. It then connects to the cluster by its address, and restores that tab as the next launch would. The JVM
+ * records the classes and lambdas that are loaded, and the cache halves the startup time.
  */
 public final class AotTrainingRun extends Application {
 
@@ -35,9 +42,9 @@ public final class AotTrainingRun extends Application {
     private static final Duration PERIOD = Duration.millis(50);
 
     /**
-     * Limits the training run to one minute. Aborting the run is safe, because the app can start without the AOT cache.
+     * Limits the training run to two minutes. Aborting the run is safe, because the app can start without the AOT cache.
      */
-    private static final int MAX_PERIODS = 1_200;
+    private static final int MAX_PERIODS = 2_400;
 
     /** How long to wait for the result of a request before it is repeated. On a busy machine, it may have timed out. */
     private static final int REPEAT_PERIODS = 200;
@@ -81,18 +88,55 @@ public final class AotTrainingRun extends Application {
         // The first health check follows the first paint, so the screen of the empty cluster is recorded too.
         await(page -> page.cluster().session().evidence().committedAt().isPresent());
         browseKeys();
+        showEach(".rail-button");
+        then(page -> page.run(AppCommand.CLUSTER_PAGE));
+        showEach(".section-tab");
+        showEach(".tool-names > .tool-name");
         await(_ -> stage.getScene().lookup(".keyspaces").isVisible());
         then(page -> page.run(AppCommand.OTHER_API));
         browseKeys();
+        then(page -> window.openRemote(page.cluster().session().access().endpoints()));
+        await(page -> !page.cluster().memberActions().isLocal() && hasRead(page, TreePath.ROOT));
+        await(_ -> !Wiring.settingsFile(home).load().settings().clusters().open().isEmpty());
+        Stage next = new Stage();
+        then(_ -> launchAgain(next));
+        await(_ -> next.getScene().lookup(".workspace") instanceof Workspace page && hasRead(page, TreePath.ROOT));
         Timeline clock =
                 new Timeline(new KeyFrame(PERIOD, _ -> window.workspace().ifPresent(this::next)));
         clock.setCycleCount(MAX_PERIODS);
         clock.setOnFinished(_ -> System.exit(1));
         then(_ -> {
             clock.stop();
-            wiring.close(Platform::exit);
+            wiring.close(() -> Platform.runLater(() -> next.fireEvent(new WindowEvent(next, WindowEvent.WINDOW_CLOSE_REQUEST))));
         });
         clock.play();
+    }
+
+    /** Starts the app as a user does, with a copy of the settings. Closing its window ends the run. */
+    private void launchAgain(Stage stage) {
+        Path folder = home().resolve("again");
+        try {
+            Wiring.settingsFile(Optional.of(folder))
+                    .save(Wiring.settingsFile(Optional.of(home())).load().settings());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        System.setProperty(Browser.HOME_PROPERTY, folder.toString());
+        Browser browser = new Browser();
+        browser.init();
+        browser.start(stage);
+    }
+
+    /** Presses these buttons, whose pages or panes are built only then. */
+    private void showEach(String selector) {
+        then(page -> {
+            Parent root = page.getScene().getRoot();
+            for (Node button : root.lookupAll(selector)) {
+                ((ToggleButton) button).fire();
+                root.applyCss();
+                root.layout();
+            }
+        });
     }
 
     private Path home() {

@@ -1,11 +1,5 @@
 package io.e3fx.app;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import javafx.scene.Node;
-import javafx.scene.Parent;
-import javafx.scene.control.ToggleButton;
-import javafx.stage.WindowEvent;
 import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.local.LocalClusterControl;
@@ -17,6 +11,8 @@ import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -27,8 +23,12 @@ import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.application.Application;
 import javafx.application.Platform;
+import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.control.Button;
+import javafx.scene.control.ToggleButton;
 import javafx.stage.Stage;
+import javafx.stage.WindowEvent;
 import javafx.util.Duration;
 
 /**
@@ -97,7 +97,8 @@ public final class AotTrainingRun extends Application {
         browseKeys();
         then(page -> window.openRemote(page.cluster().session().access().endpoints()));
         await(page -> !page.cluster().memberActions().isLocal() && hasRead(page, TreePath.ROOT));
-        await(_ -> !Wiring.settingsFile(home).load().settings().clusters().open().isEmpty());
+        await(_ ->
+                !Wiring.settingsFile(home).load().settings().clusters().open().isEmpty());
         Stage next = new Stage();
         then(_ -> launchAgain(next));
         await(_ -> next.getScene().lookup(".workspace") instanceof Workspace page && hasRead(page, TreePath.ROOT));
@@ -107,7 +108,8 @@ public final class AotTrainingRun extends Application {
         clock.setOnFinished(_ -> System.exit(1));
         then(_ -> {
             clock.stop();
-            wiring.close(() -> Platform.runLater(() -> next.fireEvent(new WindowEvent(next, WindowEvent.WINDOW_CLOSE_REQUEST))));
+            wiring.close(() ->
+                    Platform.runLater(() -> next.fireEvent(new WindowEvent(next, WindowEvent.WINDOW_CLOSE_REQUEST))));
         });
         clock.play();
     }

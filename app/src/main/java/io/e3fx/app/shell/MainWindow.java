@@ -149,8 +149,7 @@ public final class MainWindow implements AutoCloseable {
         register();
         VBox top = new VBox();
         Nodes.addLazily(top, menu.bar(), diagnostics.banner());
-        BorderPane root = new BorderPane(
-                tabsWithThemeButton(), top, null, statusLine.bar(), null);
+        BorderPane root = new BorderPane(tabsWithThemeButton(), top, null, statusLine.bar(), null);
         root.getStyleClass().add("window");
         toasts.keepInside(shown.flatMap(page -> page.map(Workspace::toastArea).orElse(null)));
         subscriptions.add(tabs.onChange(toasts::updateNames));

@@ -185,6 +185,8 @@ public record AppCommand(
             "F2",
             Place.PAGE,
             Needs.of(Need.DRAFT, Target.SELECTION, KEYS_SHOWN, SELECTED_VALUE, LOADED_EDITOR));
+    public static final AppCommand LOAD_VALUE = new AppCommand(
+            "loadValue", Place.PAGE, Needs.of(Need.DRAFT, Target.SELECTION, KEYS_SHOWN, SELECTED_VALUE, LOADED_EDITOR));
     public static final AppCommand SAVE = new AppCommand(
             "save", Icon.SAVE, "Shortcut+S", Place.PAGE, Needs.of(Need.PUT, Target.ANYWHERE, CHANGED_DRAFT));
     public static final AppCommand SAVE_ALL =

@@ -272,7 +272,7 @@ final class MenuModel {
                         item(AppCommand.SAVE),
                         item(AppCommand.SAVE_ALL),
                         item(AppCommand.REVERT),
-                        item(AppCommand.SAVE_VALUE),
+                        menu("valueFile", items(AppCommand.LOAD_VALUE, AppCommand.SAVE_VALUE)),
                         value),
                 List.of(
                         item(AppCommand.RENAME),

@@ -56,6 +56,7 @@ class ReadingTasksTest extends EditorWindow {
         driver.expect("no decoded name", () -> driver.shows("7 B") && !driver.shows("Percent-decoded"));
         driver.click("#details-toggle");
         driver.expect("no newline", () -> driver.shows("7 bytes, 1 line"));
+        focusKey("/100%");
         List.of(KeyCode.DOWN, KeyCode.END).forEach(driver::press);
         driver.type(" 2");
         driver.press(KeyCode.SHORTCUT, KeyCode.S);

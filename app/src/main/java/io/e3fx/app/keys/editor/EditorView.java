@@ -91,6 +91,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         value.finder().setEditRelease(this::endUnchangedEdit);
         model.setTypingFinisher(value::finishTyping);
         subscriptions.add(() -> model.setTypingFinisher(() -> {}));
+        subscriptions.watch(model.openKeysProperty(), value.views()::retain);
         subscriptions.add(value.valueProperty().subscribe(this::typed));
         subscriptions.add(value.invalidInputProperty().subscribe(model::setSavingBlocked));
         subscriptions.add(value.charsetProperty().subscribe(model::setCharset));

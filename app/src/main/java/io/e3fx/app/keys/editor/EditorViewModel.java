@@ -53,7 +53,7 @@ public final class EditorViewModel {
     private final ReadOnlyObjectWrapper<Set<TreePath>> draftKeys = new ReadOnlyObjectWrapper<>(Set.of());
     private final ReadOnlyObjectWrapper<Set<TreePath>> unstoredDrafts = new ReadOnlyObjectWrapper<>(Set.of());
 
-    private Set<TreePath> open = Set.of();
+    private final ReadOnlyObjectWrapper<Set<TreePath>> open = new ReadOnlyObjectWrapper<>(Set.of());
     private KeySource source;
     private boolean isSavingBlocked;
     private Runnable typingFinisher = () -> {};
@@ -290,8 +290,12 @@ public final class EditorViewModel {
      * Sets the keys that are open in tabs. Their values are cached and shown immediately when they are selected again.
      */
     public void keepOpen(Collection<TreePath> paths) {
-        open = Set.copyOf(paths);
+        open.set(Set.copyOf(paths));
         List.copyOf(keys.keySet()).stream().filter(key -> !isShown(key)).forEach(this::retain);
+    }
+
+    ReadOnlyObjectProperty<Set<TreePath>> openKeysProperty() {
+        return open.getReadOnlyProperty();
     }
 
     /** Keeps what is needed of a key that is not shown: its draft, or else its value if it is open in a tab. */
@@ -301,7 +305,7 @@ public final class EditorViewModel {
             return;
         }
         keys.remove(key);
-        if (open.contains(key)) {
+        if (open.get().contains(key)) {
             edited.state().shown().ifPresent(node -> keys.put(key, edited.withState(new EditState.Viewing(node))));
         }
     }
@@ -339,6 +343,17 @@ public final class EditorViewModel {
         } else {
             handleShown(new Input.Hold(EditState.ViewNote.TOO_MANY_DRAFTS));
         }
+    }
+
+    /** Makes the bytes the draft of the displayed key. Returns false if it is another key, or cannot be edited. */
+    public boolean replaceDraft(TreePath key, Bytes draft) {
+        if (!isShown(key)) {
+            return false;
+        }
+        finishTyping();
+        edit();
+        type(draft);
+        return state.get().typed().equals(Optional.of(draft));
     }
 
     /**

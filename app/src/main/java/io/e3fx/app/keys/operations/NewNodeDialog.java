@@ -21,8 +21,6 @@ import io.e3fx.client.tree.CreateInOrder;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
-import io.e3fx.keyspace.plan.LocalFiles;
-import io.e3fx.keyspace.plan.OperationLimits;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -203,23 +201,12 @@ public final class NewNodeDialog extends RequestDialog {
 
     /** Makes the file's bytes the value. */
     void load(Path file) {
-        int maxBytes = OperationLimits.defaults().maxFileBytes();
-        context.background().run(() -> LocalFiles.read(file, maxBytes), this::useFileContent);
+        ValueFile.read(file, context, connection, this::useFileContent, this::showError);
     }
 
-    private void useFileContent(LocalFiles.Content content) {
-        switch (content) {
-            case LocalFiles.Content.Data(Bytes bytes)
-            when !bytes.isText() && connection.has(Trait.TEXT_PATHS) -> showError(text("file.notText"));
-            case LocalFiles.Content.Data(Bytes bytes) -> {
-                value.set(bytes);
-                showError("");
-            }
-            case LocalFiles.Content.TooLarge(int maxBytes) ->
-                showError(context.texts().get("file.tooLarge", maxBytes / 1024));
-            case LocalFiles.Content.Unreadable(String details) ->
-                showError(context.texts().get("file.unreadable", details));
-        }
+    private void useFileContent(Bytes bytes) {
+        value.set(bytes);
+        showError("");
     }
 
     private String text(String name) {

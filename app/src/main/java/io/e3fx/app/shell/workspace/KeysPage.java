@@ -7,6 +7,7 @@ import io.e3fx.app.keys.editor.KeyLine;
 import io.e3fx.app.keys.editor.RecentHistoryPane;
 import io.e3fx.app.keys.editor.TtlContext;
 import io.e3fx.app.keys.editor.TtlViewModel;
+import io.e3fx.app.keys.operations.LoadValueDialog;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tabs.TabCommands;
@@ -192,6 +193,8 @@ final class KeysPage implements AutoCloseable {
         operations.register(commands);
         tabs.register(commands, panes.drawer(), center::focusValue);
         commands.on(AppCommand.EDIT, () -> center.edit(commands))
+                .on(AppCommand.LOAD_VALUE, this::loadValue)
+                .enableWhen(AppCommand.LOAD_VALUE, center.editor().visibleProperty().and(center.editor().showsValue()))
                 .on(AppCommand.SAVE, center.editor()::save)
                 .toggle(AppCommand.COMPARE, center.editor().comparingProperty(), center.editor()::toggleComparison)
                 .on(AppCommand.REVERT, cluster.editor()::revert)
@@ -199,6 +202,10 @@ final class KeysPage implements AutoCloseable {
                 .on(AppCommand.FOCUS_EDITOR, center::focusValue)
                 .on(AppCommand.FOCUS_TOOLS, this::focusTools);
         return new TypeAhead(page, center.editor(), search);
+    }
+
+    private void loadValue() {
+        cluster.editor().stateProperty().get().path().ifPresent(key -> new LoadValueDialog(page, key, center::focusValue).show());
     }
 
     /** Makes a search end at its match, or at a next step if there is none. */

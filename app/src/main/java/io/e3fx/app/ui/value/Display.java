@@ -67,6 +67,11 @@ enum Display {
         return this == EXPANDED || this == UNESCAPED;
     }
 
+    /** Whether this mode shows the value's text with other whitespace, and cannot edit it. */
+    boolean isReformatted() {
+        return this == FORMATTED || this == MINIFIED;
+    }
+
     /** The default mode for a kind of value. */
     static Display of(ByteKind kind, boolean isEditable) {
         return switch (kind) {

@@ -147,6 +147,10 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         return toolbar;
     }
 
+    public KeyViews views() {
+        return model.views();
+    }
+
     public Parts parts() {
         return parts;
     }

@@ -39,6 +39,7 @@ final class ValueViewModel implements AutoCloseable {
     private final ValueChoices choices;
     private final TextBuffer buffer = new TextBuffer();
     private final KeyCharsets charsets;
+    private final KeyViews views = new KeyViews();
     private final ReadOnlyObjectWrapper<EncodedText> content = new ReadOnlyObjectWrapper<>(EncodedText.of(Bytes.EMPTY));
     private final ReadOnlyObjectWrapper<Bytes> value = new ReadOnlyObjectWrapper<>(Bytes.EMPTY);
     private final ReadOnlyObjectWrapper<ValueState> state = new ReadOnlyObjectWrapper<>(ValueState.initial());
@@ -81,9 +82,14 @@ final class ValueViewModel implements AutoCloseable {
         typing = buffer.stateProperty().subscribe((before, now) -> edited(before, now));
         decrypting = choices.encryptionProperty().subscribe((_, _) -> {
             if (isEncrypted()) {
+                views.forget(key);
                 load(content.get(), false);
             }
         });
+    }
+
+    KeyViews views() {
+        return views;
     }
 
     ValueDecryption decryption() {
@@ -159,7 +165,7 @@ final class ValueViewModel implements AutoCloseable {
         }
     }
 
-    /** Shows a key's value. The display mode is retained if the key and the kind of value are unchanged. */
+    /** Shows a key's value. The display mode is the one that the user has selected for the key, if that fits the value. */
     void show(TreePath newKey, Bytes newValue, long newModRevision) {
         boolean isSameRevision = newModRevision == modRevision;
         modRevision = newModRevision;
@@ -201,16 +207,19 @@ final class ValueViewModel implements AutoCloseable {
 
     private void present(EncodedText next, boolean isSameKey) {
         ByteKind kind = decryption.kind(next.kind());
-        Display natural = Display.of(kind, mayType);
+        Optional<KeyViews.View> selected = views.selected(key, kind, mayType);
+        Display natural = selected.map(KeyViews.View::display).orElse(Display.of(kind, mayType));
         ValueState now = state.get().withFailure(Optional.empty()).withCheck(Optional.empty());
-        boolean isChanged = !isSameKey || kind != now.facts().bytes();
-        // Text gets its mode below. Passing through another one would lay out the bars for each key.
-        Display first = natural.isText() && now.display().isText() ? now.display() : natural;
-        state.set(
-                isChanged
-                        ? now.withDisplay(first, now.charset())
-                                .withFacts(new Facts(guessFormat(next, kind), false, kind, Display.AS_IS))
-                        : now);
+        boolean hasLeftView = selected.isPresent() && !natural.isText() && natural != now.display();
+        boolean isChanged = !isSameKey || kind != now.facts().bytes() || hasLeftView;
+        if (isChanged) {
+            // Text gets its mode below. Passing through another one would lay out the bars for each key.
+            Display first = natural.isText() && now.display().isText() ? now.display() : natural;
+            Format format = natural.isReformatted() ? selected.orElseThrow().format() : guessFormat(next, kind);
+            now = now.withDisplay(first, selected.map(KeyViews.View::charset).orElse(now.charset()))
+                    .withFacts(new Facts(format, false, kind, Display.AS_IS));
+        }
+        state.set(now);
         if (isChanged && natural != Display.AS_IS) {
             blank();
         }
@@ -223,7 +232,7 @@ final class ValueViewModel implements AutoCloseable {
         updateEditable();
     }
 
-    /** Enables or disables editing. Enabling it switches to an editable display mode. */
+    /** Enables or disables editing. Enabling it switches to an editable display mode, and disabling it back to the selected one. */
     void setEditable(boolean isEditable) {
         if (isEditable == mayType) {
             return;
@@ -236,11 +245,17 @@ final class ValueViewModel implements AutoCloseable {
             load(wanted, true);
         }
         ByteKind kind = state.get().facts().bytes();
-        if (isEditable || kind != ByteKind.TEXT) {
-            Display natural = Display.of(kind, isEditable);
-            if (natural == Display.OBJECT) {
+        if (isEditable && state.get().display().isReformatted()) {
+            // The user types on in such a view, which must not become read-only again with each save.
+            views.forget(key);
+        }
+        Optional<KeyViews.View> selected = views.selected(key, kind, isEditable);
+        if (isEditable || kind != ByteKind.TEXT || selected.isPresent()) {
+            Display natural = selected.map(KeyViews.View::display).orElse(Display.of(kind, isEditable));
+            if (!natural.isEditable()) {
                 // Switch the display now, so that a Secret's raw bytes do not stay visible while it is being decoded.
-                state.set(state.get().withDisplay(natural, state.get().charset()));
+                Charset charset = selected.map(KeyViews.View::charset).orElse(state.get().charset());
+                state.set(state.get().withDisplay(natural, charset));
                 blank();
             }
             showNaturally(natural);
@@ -264,10 +279,10 @@ final class ValueViewModel implements AutoCloseable {
     void startTyping(Runnable edit) {
         finishPending();
         Display display = state.get().display();
-        Display editable = Display.of(state.get().facts().bytes(), true);
+        ByteKind kind = state.get().facts().bytes();
+        Display editable = views.selected(key, kind, true).map(KeyViews.View::display).orElse(Display.of(kind, true));
         TextBuffer.State shown = buffer.stateProperty().get();
-        boolean isReformatted =
-                editable == Display.AS_IS && (display == Display.FORMATTED || display == Display.MINIFIED);
+        boolean isReformatted = editable == Display.AS_IS && display.isReformatted();
         boolean isInPlace = display == editable || display.isExpansion();
         if (!isInPlace && !(isReformatted && shown.mappedTo(ownCharacters()).isPresent())) {
             fail(new ConversionFailure.ReadOnlyView());
@@ -289,7 +304,8 @@ final class ValueViewModel implements AutoCloseable {
         state.set(state.get().selected(format));
         analyse(Duration.ZERO);
         Display display = state.get().display();
-        if (display == Display.FORMATTED || display == Display.MINIFIED) {
+        if (display.isReformatted()) {
+            remember(display, state.get().charset());
             convert(display, state.get().charset());
         } else if (display.isText()) {
             switchToOwnText(choices.formatsJsonProperty().get() && format.orElse(Format.JSON) == Format.JSON);
@@ -314,6 +330,7 @@ final class ValueViewModel implements AutoCloseable {
         if (next.isEmpty()) {
             fail(new ConversionFailure.InvalidText(charset));
         } else if (!next.get().equals(content.get())) {
+            views.forget(key);
             charsets.select(key, charset);
             charsets.edited(key, next.get());
             load(next.get(), false);
@@ -322,12 +339,20 @@ final class ValueViewModel implements AutoCloseable {
 
     /** Shows the base64-decoded value as text in this charset. */
     void decode(Charset charset) {
+        remember(Display.DECODED, charset);
         convert(Display.DECODED, charset);
+    }
+
+    private void remember(Display wanted, Charset charset) {
+        ValueState now = state.get();
+        Display display = wanted.isText() ? Display.AS_IS : wanted;
+        views.select(key, new KeyViews.View(display, charset, now.facts().bytes(), now.format()));
     }
 
     /** Switches the display mode without changing the value. For one-line JSON, the choice is remembered. */
     void showAs(Display wanted) {
         finishPending();
+        remember(wanted, state.get().charset());
         if (!wanted.isText()) {
             convert(wanted, state.get().charset());
             return;
@@ -419,6 +444,7 @@ final class ValueViewModel implements AutoCloseable {
             if (state.get().display() != view) {
                 showAs(view);
             } else if (view != Display.EXPANDED) {
+                views.forget(key);
                 showEditableText();
             }
             return;
@@ -466,8 +492,7 @@ final class ValueViewModel implements AutoCloseable {
 
     private void convert(Display wanted, Charset charset) {
         layout.cancelExpanding();
-        boolean isReformatted = wanted == Display.FORMATTED || wanted == Display.MINIFIED;
-        EncodedText own = isReformatted ? EncodedText.of(Bytes.of(ownCharacters())) : content.get();
+        EncodedText own = wanted.isReformatted() ? EncodedText.of(Bytes.of(ownCharacters())) : content.get();
         EncodedText text = decryption
                 .plaintext()
                 .filter(_ -> wanted == Display.OBJECT)
@@ -491,6 +516,10 @@ final class ValueViewModel implements AutoCloseable {
                     showText(done.text(), done.colours());
                 }
                 case Conversion.Rejected rejected -> {
+                    boolean wasNeverShown = state.get().display() != wanted;
+                    if (wasNeverShown) {
+                        views.forget(key);
+                    }
                     if (state.get().facts().bytes().isText()) {
                         showEditableText();
                     } else {

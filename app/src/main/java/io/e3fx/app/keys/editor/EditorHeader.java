@@ -105,7 +105,8 @@ final class EditorHeader extends HBox {
         lead.setAlignment(Pos.CENTER_LEFT);
         lead.setMinSize(0, 0);
         lead.setPrefSize(0, 0);
-        getChildren().addAll(lead, find, compare, revert, save, edit, delete);
+        List.of(this, compare, revert, save).forEach(part -> Nodes.show(part, false));
+        Nodes.addLazily(this, lead, find, compare, revert, save, edit, delete);
     }
 
     /** In a narrow header, reduces the less used buttons to icons to leave space for the path. */

@@ -5,6 +5,7 @@ import io.e3fx.app.keys.editor.EditState.Theirs;
 import io.e3fx.app.keys.editor.EditorPages.Page;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.EmptyState;
+import io.e3fx.app.ui.Lazy;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Slot;
 import io.e3fx.app.ui.Subscriptions;
@@ -21,6 +22,7 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.beans.binding.BooleanExpression;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -48,10 +50,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     private final ValuePane value;
     private final Slot content;
     private final LoadingDelay loading;
-    private final ComparisonView comparison;
-    private final MergeView merge;
-    private final Finder comparisonFinder;
-    private final Finder mergeFinder;
+    private final Lazy<Searchable<ComparisonView>> comparison;
+    private final Lazy<Searchable<MergeView>> merge;
     private final Subscriptions subscriptions = new Subscriptions();
     private Function<EditState.Gone, Node> missingView = _ -> new Region();
 
@@ -72,18 +72,12 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         header.setOnFind(() -> shownFinder().ifPresent(Finder::find));
         getStyleClass().add("editor");
         value = new ValuePane(texts.get("editor.value.accessible"), values, model.charsets());
-        Button back = new Controls(texts, "compare").button("back", Icon.EDIT, this::back);
-        comparison = new ComparisonView(values.background(), texts, back);
-        merge = new MergeView(values.background(), texts, this::useMerged, this::back);
-        comparisonFinder = new Finder(values, comparison.lines(), (_, _) -> {}, comparison::focus);
-        comparison.setFindBar(comparisonFinder.bar());
-        comparison.addEventHandler(KeyEvent.KEY_PRESSED, comparisonFinder::escape);
-        mergeFinder = new Finder(values, merge.result(), merge::highlightMatches, merge::focusResult);
-        mergeFinder.setEditable(true);
-        merge.setFindBar(mergeFinder.bar());
-        merge.addEventHandler(KeyEvent.KEY_PRESSED, mergeFinder::escape);
-        setTop(new VBox(header, banner.pane()));
-        content = new Slot(value);
+        comparison = new Lazy<>(() -> newComparison(values));
+        merge = new Lazy<>(() -> newMerge(values));
+        VBox top = new VBox();
+        Nodes.addLazily(top, header, banner.pane());
+        setTop(top);
+        content = new Slot(empty, value);
         setCenter(content);
         loading = new LoadingDelay(values.background().scheduler(), this::show);
         subscriptions.add(loading::stop);
@@ -105,6 +99,30 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         addEventHandler(KeyEvent.KEY_PRESSED, this::undoTyping);
         addEventFilter(KeyEvent.KEY_PRESSED, this::undoDiscard);
         subscriptions.add(own.recordedChanges().subscribe(_ -> refreshAuthor()));
+    }
+
+    private record Searchable<T extends Node>(T view, Finder finder) {}
+
+    private Searchable<ComparisonView> newComparison(ValueContext values) {
+        Button back = new Controls(texts, "compare").button("back", Icon.EDIT, this::back);
+        ComparisonView view = new ComparisonView(values.background(), texts, back);
+        Finder finder = new Finder(values, view.lines(), (_, _) -> {}, view::focus);
+        view.setFindBar(finder.bar());
+        view.addEventHandler(KeyEvent.KEY_PRESSED, finder::escape);
+        subscriptions.add(view::close);
+        subscriptions.add(finder::close);
+        return new Searchable<>(view, finder);
+    }
+
+    private Searchable<MergeView> newMerge(ValueContext values) {
+        MergeView view = new MergeView(values.background(), texts, this::useMerged, this::back);
+        Finder finder = new Finder(values, view.result(), view::highlightMatches, view::focusResult);
+        finder.setEditable(true);
+        view.setFindBar(finder.bar());
+        view.addEventHandler(KeyEvent.KEY_PRESSED, finder::escape);
+        subscriptions.add(view::close);
+        subscriptions.add(finder::close);
+        return new Searchable<>(view, finder);
     }
 
     /** Whether there is a conflict or an error to show, even if its banner is not open yet. */
@@ -140,10 +158,11 @@ public final class EditorView extends BorderPane implements AutoCloseable {
 
     /** Returns the find-and-replace controller of the visible text: the value, the diff or the merge result. */
     public Optional<Finder> shownFinder() {
-        if (isDisplayed(comparison)) {
-            return Optional.of(comparisonFinder);
-        }
-        return isDisplayed(merge) ? Optional.of(mergeFinder) : shownValue().map(ValuePane::finder);
+        return Stream.<Searchable<?>>concat(comparison.ifBuilt().stream(), merge.ifBuilt().stream())
+                .filter(page -> isDisplayed(page.view()))
+                .map(Searchable::finder)
+                .findFirst()
+                .or(() -> shownValue().map(ValuePane::finder));
     }
 
     /** Enables each of the header's buttons only while its condition holds. */
@@ -172,8 +191,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         }
         switch (pages.pageProperty().get()) {
             case Page.Value _ -> value.focus();
-            case Page.DraftChange _, Page.TheirChange _ -> comparison.focus();
-            case Page.Merging _ -> merge.focus();
+            case Page.DraftChange _, Page.TheirChange _ -> comparison.get().view().focus();
+            case Page.Merging _ -> merge.get().view().focus();
         }
     }
 
@@ -228,10 +247,6 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         pages.close();
         banner.close();
         value.close();
-        comparisonFinder.close();
-        mergeFinder.close();
-        comparison.close();
-        merge.close();
     }
 
     private void edit() {
@@ -342,7 +357,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                 texts.get("compare.draft", Texts.number(base.modRevision())),
                 base.value().orElse(Bytes.EMPTY),
                 text);
-        return comparison;
+        return comparison.get().view();
     }
 
     private Node comparedWithTheirs(EditState state, KeyNode base, Bytes text) {
@@ -356,18 +371,18 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                             Texts.number(theirs.modRevision())),
                     text,
                     theirs.value().orElse(Bytes.EMPTY));
-            return comparison;
+            return comparison.get().view();
         }
         return compared(base, text);
     }
 
     private void compare(String heading, Bytes before, Bytes after) {
-        comparison.show(heading, value.toUtf8(before), value.toUtf8(after));
+        comparison.get().view().show(heading, value.toUtf8(before), value.toUtf8(after));
     }
 
     private Node merged(Page.Merging merging) {
-        merge.show(merging.merge());
-        return merge;
+        merge.get().view().show(merging.merge());
+        return merge.get().view();
     }
 
     private void showEmpty(EditState state) {

@@ -101,7 +101,6 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
                 draft,
                 this.history,
                 details);
-        setBottom(row);
         setMinWidth(0);
         followTtl(ttlContext.model());
         addEventFilter(ActionEvent.ACTION, this::ignoreIfOutdated);
@@ -189,6 +188,7 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
         if (!isVisible()) {
             return;
         }
+        setBottom(row);
         if (!node.equals(shownNode)) {
             shownNode = node;
             node.ifPresent(this::showRevisions);

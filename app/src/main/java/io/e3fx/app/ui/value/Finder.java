@@ -1,5 +1,6 @@
 package io.e3fx.app.ui.value;
 
+import io.e3fx.app.ui.Lazy;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.text.Spans;
 import io.e3fx.app.ui.text.TextBuffer;
@@ -8,12 +9,14 @@ import java.util.function.ObjIntConsumer;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.BorderPane;
 
 /** Find and replace for one text, including the find bar. Confined to the FX thread. */
 public final class Finder implements AutoCloseable {
 
     private final FindViewModel model;
-    private final FindBar bar;
+    private final BorderPane holder = new BorderPane();
+    private final Lazy<FindBar> bar;
     private final Subscriptions subscriptions = new Subscriptions();
     private Runnable requestEditing = () -> {};
     private Runnable releaseEditing = () -> {};
@@ -29,23 +32,29 @@ public final class Finder implements AutoCloseable {
      */
     public Finder(ValueContext context, TextBuffer buffer, ObjIntConsumer<Spans> mark, Runnable back) {
         model = new FindViewModel(context, buffer);
-        bar = new FindBar(model, context.texts(), () -> {
-            back.run();
-            dismissed();
+        bar = new Lazy<>(() -> {
+            FindBar built = new FindBar(model, context.texts(), () -> {
+                back.run();
+                dismissed();
+            });
+            subscriptions.add(built::close);
+            holder.setCenter(built);
+            // The fields need their skins before they can take the focus and the first key.
+            built.applyCss();
+            return built;
         });
-        subscriptions.add(bar::close);
         subscriptions.add(model.findingsProperty().subscribe(now -> mark.accept(now.matches(), now.current())));
     }
 
-    /** The bar to place above the text. It manages its own visibility. */
+    /** The bar to place above the text. It is empty until it is opened. */
     public Node bar() {
-        return bar;
+        return holder;
     }
 
     public void setEditable(boolean isEditable) {
         this.isEditable = isEditable;
         hasBegunEditing &= isEditable;
-        bar.setEditable(isEditable);
+        bar.ifBuilt().ifPresent(built -> built.setEditable(isEditable));
     }
 
     /** Sets how Replace starts editing a text that is read-only so far. */
@@ -66,17 +75,17 @@ public final class Finder implements AutoCloseable {
     }
 
     public void find() {
-        bar.prompt(false);
+        bar.get().prompt(false);
     }
 
     /** Opens the find bar at the first match of this query, without moving the focus. */
     public void reveal(String query, TimedPattern.Case caseRule, TimedPattern.Kind kind) {
-        bar.reveal(new TextSearch(query, caseRule, kind));
+        bar.get().reveal(new TextSearch(query, caseRule, kind));
     }
 
     /** Closes the find bar, unless the user has opened it. */
     public void endReveal() {
-        bar.endReveal();
+        bar.ifBuilt().ifPresent(FindBar::endReveal);
     }
 
     /** Opens the find bar, with the replacement row if the text can be edited. */
@@ -85,7 +94,7 @@ public final class Finder implements AutoCloseable {
             requestEditing.run();
             hasBegunEditing = isEditable;
         }
-        bar.prompt(isEditable);
+        bar.get().prompt(isEditable);
     }
 
     /** Moves to the next match, or opens the find bar if the query is empty. */
@@ -108,8 +117,8 @@ public final class Finder implements AutoCloseable {
 
     /** Lets Escape close the find bar while the text has the focus. */
     public void escape(KeyEvent press) {
-        if (press.getCode() == KeyCode.ESCAPE && bar.isVisible()) {
-            bar.dismiss();
+        if (press.getCode() == KeyCode.ESCAPE && bar.ifBuilt().filter(Node::isVisible).isPresent()) {
+            bar.get().dismiss();
             press.consume();
         }
     }

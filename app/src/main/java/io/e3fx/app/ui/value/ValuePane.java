@@ -6,6 +6,7 @@ import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.LineEndings;
 import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Lazy;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.ShrinkingRow;
 import io.e3fx.app.ui.Subscriptions;
@@ -47,7 +48,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     private final List<ButtonBase> toolbarButtons = new ArrayList<>();
     private final ObservableValue<LineEndings> lineEndings;
     private final Finder finder;
-    private final GoToLineBar goToBar;
+    private final Lazy<GoToLineBar> goToBar;
     private final ProblemBar problems;
     private final Subscriptions subscriptions = new Subscriptions();
 
@@ -78,7 +79,12 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         finder = new Finder(context, model.buffer(), view::highlightMatches, view::requestFocus);
         finder.setEditRequest(view::requestEditing);
         view.keys().setTextLoader(model::finishLoading);
-        goToBar = new GoToLineBar(view, texts);
+        goToBar = new Lazy<>(() -> {
+            GoToLineBar bar = new GoToLineBar(view, texts);
+            bars.getChildren().add(bar);
+            bar.applyCss();
+            return bar;
+        });
         menus = new ValueMenus(model, texts, menuSide);
         SizeLabel size = new SizeLabel(model, texts);
         parts = menus.parts(size);
@@ -86,13 +92,13 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
                 .map(value -> value.kind() == ByteKind.TEXT ? LineEndings.of(value.text()) : LineEndings.NONE);
         problems = new ProblemBar(model, context, this::jump, view::requestFocus);
         getStyleClass().add("value-pane");
-        VBox prompts = new VBox();
-        Nodes.addLazily(prompts, finder.bar(), goToBar);
-        bars.getChildren().add(prompts);
+        bars.getChildren().add(finder.bar());
         setTop(bars);
         setCenter(view);
         mouseTransparentProperty().bind(inertProperty());
-        setBottom(problems);
+        VBox below = new VBox();
+        Nodes.addLazily(below, problems);
+        setBottom(below);
         view.wrapsProperty()
                 .bind(Bindings.createBooleanBinding(
                         () -> context.choices().wrapsProperty().get() && !isTable(),
@@ -289,7 +295,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
 
     public void goToLine() {
         model.finishLoading();
-        goToBar.prompt();
+        goToBar.get().prompt();
     }
 
     /** Pretty-prints the draft. If the value is not being edited, changes only how it is displayed. */

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.EditorWindow;
 import io.e3fx.app.LayoutCheck;
+import io.e3fx.app.shell.settings.SettingsStore;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import java.time.Duration;
+import javafx.geometry.Bounds;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,23 @@ class KeyLineWindowTest extends EditorWindow {
         assertThat(driver.texts())
                 .contains("JSON", "Formatted", "13 bytes, 1 line", "Modified 3", "Created 2", "No expiry", "History…");
         assertThat(driver.count(".problem-bar") + driver.count(".details")).isZero();
+    }
+
+    /** The window's frame takes 28 px of a screen of 1366x768. */
+    @Test
+    void valueHasMostOfTheDefaultWindowOnASmallScreen() {
+        driver.robot().interact(() -> {
+            wiring.window().window().setWidth(SettingsStore.WIDTH);
+            wiring.window().window().setHeight(740);
+        });
+        cluster.put("/shop/orders", "{\"host\":\"db\"}", cluster.grantLease(Duration.ofHours(1)));
+        connect();
+        driver.reveal("/shop/orders");
+        driver.expect("the whole line", () -> driver.shows("Created 2"));
+
+        Bounds value = FxExtension.onFx(node("#value")::getLayoutBounds);
+        assertThat(value.getWidth()).isGreaterThanOrEqualTo(880);
+        assertThat(value.getHeight()).isGreaterThanOrEqualTo(460);
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.kubernetes.Disclosure;
 import io.e3fx.keyspace.kubernetes.EncryptedValue;
+import io.e3fx.keyspace.kubernetes.KubernetesObject;
 import io.e3fx.keyspace.syntax.Format;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -344,6 +345,11 @@ final class ValueViewModel implements AutoCloseable {
     }
 
     private void remember(Display wanted, Charset charset) {
+        if (KubernetesObject.of(value.get()).filter(KubernetesObject::isSecret).isPresent()) {
+            // A Secret is masked again each time it is shown.
+            views.forget(key);
+            return;
+        }
         ValueState now = state.get();
         Display display = wanted.isText() ? Display.AS_IS : wanted;
         views.select(key, new KeyViews.View(display, charset, now.facts().bytes(), now.format()));

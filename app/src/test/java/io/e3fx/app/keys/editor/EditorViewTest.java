@@ -193,6 +193,7 @@ class EditorViewTest implements EditorActions {
         edit(robot, "green", "red");
         own.recordOwnChange(keys.put("/k", "blue"), "with a request");
         robot.interact(model::reload);
+        robot.clickOn("#editor-notice");
         assertThat(shown(robot))
                 .contains("Modified by you", "Use new value")
                 .contains("green \u2192 blue", "You set it with a request.");
@@ -228,6 +229,7 @@ class EditorViewTest implements EditorActions {
         Event removal = keys.deleteTree("/d");
         own.recordOwnChange(removal, "in a bulk delete");
         robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(removal))));
+        robot.clickOn("#editor-notice");
         assertThat(shown(robot))
                 .contains("Deleted by you")
                 .contains("You deleted it in a bulk delete. Your draft is unchanged.");

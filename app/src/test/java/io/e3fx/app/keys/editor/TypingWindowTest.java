@@ -138,6 +138,7 @@ class TypingWindowTest extends EditorWindow {
         restart(() -> {});
         connect();
         focusKey("/app/key");
+        driver.openDetails();
         driver.expect("the version", () -> driver.shows("Version 1, revision 2"));
         assertThat(draft()).contains("xold");
     }

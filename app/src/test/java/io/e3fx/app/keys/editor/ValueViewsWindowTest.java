@@ -38,7 +38,7 @@ class ValueViewsWindowTest extends EditorWindow {
         put("/token", "Z29vZGJ5ZSB3b3JsZA==");
         expectText("goodbye world");
 
-        run(AppCommand.CLOSE_TAB);
+        driver.choose(AppCommand.CLOSE_TAB);
         driver.reveal("/token");
         expectText("Z29vZGJ5ZSB3b3JsZA==");
     }

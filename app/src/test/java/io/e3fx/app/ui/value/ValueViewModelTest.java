@@ -258,7 +258,7 @@ class ValueViewModelTest {
         assertThat(model.invalidInputProperty().get()).isFalse();
         model.setEditable(false);
         settle();
-        assertThat(state().display()).isEqualTo(Display.BYTES);
+        assertThat(state().display()).isEqualTo(Display.BASE64);
         model.show(TreePath.of("/b"), Bytes.of("text"), 0);
         settle();
         assertThat(shown()).isEqualTo("text");

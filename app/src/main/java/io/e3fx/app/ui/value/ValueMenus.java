@@ -54,6 +54,7 @@ final class ValueMenus implements AutoCloseable {
 
     private final ValueViewModel model;
     private final Texts texts;
+    private final Runnable focusValue;
     private final MenuButton format = new MenuButton();
     private final MenuButton display = new MenuButton();
     private final MenuButton charset = new MenuButton();
@@ -61,7 +62,8 @@ final class ValueMenus implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<Offer> shown = Optional.empty();
 
-    ValueMenus(ValueViewModel model, Texts texts, Side side) {
+    ValueMenus(ValueViewModel model, Texts texts, Side side, Runnable focusValue) {
+        this.focusValue = focusValue;
         this.model = model;
         this.texts = texts;
         menu(format, "value-format", "value.format", side);
@@ -199,12 +201,15 @@ final class ValueMenus implements AutoCloseable {
         };
     }
 
-    private static RadioMenuItem item(ToggleGroup group, String text, boolean isSelected, Runnable action) {
+    private RadioMenuItem item(ToggleGroup group, String text, boolean isSelected, Runnable action) {
         RadioMenuItem item = new RadioMenuItem(text);
         item.setMnemonicParsing(false);
         item.setToggleGroup(group);
         item.setSelected(isSelected);
-        item.setOnAction(_ -> action.run());
+        item.setOnAction(_ -> {
+            action.run();
+            focusValue.run();
+        });
         return item;
     }
 

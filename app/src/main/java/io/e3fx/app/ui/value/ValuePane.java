@@ -85,7 +85,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
             bar.applyCss();
             return bar;
         });
-        menus = new ValueMenus(model, texts, menuSide);
+        menus = new ValueMenus(model, texts, menuSide, view::requestFocus);
         SizeLabel size = new SizeLabel(model, texts);
         parts = menus.parts(size);
         lineEndings = model.contentProperty()

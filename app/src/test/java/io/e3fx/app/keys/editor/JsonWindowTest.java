@@ -58,7 +58,9 @@ class JsonWindowTest extends EditorWindow {
         assertThat(driver.showsToast("at revision " + cluster.revision())).isTrue();
         assertThat(driver.hasFocus("#value")).isTrue();
         driver.advance(Duration.ofSeconds(10));
-        driver.click("#value-as-is");
+        driver.click("#value-display");
+        driver.click("As stored");
+        assertThat(driver.hasFocus("#value")).isTrue();
         assertThat(shownText()).isEqualTo(route(60, 1));
         assertThat(Wiring.settingsFile(Optional.of(home)).load().settings().formatsJson())
                 .isFalse();

@@ -107,7 +107,10 @@ class LargeJsonEditingTest {
 
     @Test
     void typingContinuesAfterShowAsStored(FxRobot robot) {
-        robot.clickOn("#value-as-is").write("9");
+        EditorView editor = robot.lookup(".editor").queryAs(EditorView.class);
+        robot.interact(() -> editor.setBottom(editor.value().parts().view()));
+        FxExtension.flush();
+        robot.clickOn("#value-display").clickOn("As stored").write("9");
         assertThat(drafts().getFirst()).contains("9", "7,").doesNotContain("\n");
     }
 

@@ -52,7 +52,8 @@ class HistoryWindowTest extends KitWindow {
         driver.click("#revision-previous");
         driver.expect("before the key's change", () -> isAt(2) && driver.value().equals("first"));
         driver.expect("the marks", () -> rows().contains("a first changed since") && rows().contains("later +1"));
-        assertThat(driver.shows(Lease.hexId(lease))).isTrue();
+        driver.openDetails();
+        driver.expect("the lease of that time", () -> driver.shows(Lease.hexId(lease)));
         assertThat(driver.count("#key-tree .ttl")).isZero();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         run(AppCommand.COPY_VALUE);

@@ -191,7 +191,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         }
         switch (pages.pageProperty().get()) {
             case Page.Value _ -> value.focus();
-            case Page.DraftChange _, Page.TheirChange _ -> comparison.get().view().focus();
+            case Page.DraftChange _, Page.TheirChange _ ->
+                comparison.get().view().focus();
             case Page.Merging _ -> merge.get().view().focus();
         }
     }

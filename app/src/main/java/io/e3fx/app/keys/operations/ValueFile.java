@@ -17,7 +17,11 @@ final class ValueFile {
 
     /** Reads in the background, and passes on either the file's exact bytes or why they cannot be a value. */
     static void read(
-            Path file, PageContext context, ConnectionSettings connection, Consumer<Bytes> use, Consumer<String> reject) {
+            Path file,
+            PageContext context,
+            ConnectionSettings connection,
+            Consumer<Bytes> use,
+            Consumer<String> reject) {
         Texts texts = context.texts();
         int limit = OperationLimits.defaults().maxFileBytes();
         context.background().run(() -> LocalFiles.read(file, limit), content -> {
@@ -25,8 +29,10 @@ final class ValueFile {
                 case LocalFiles.Content.Data(Bytes bytes)
                 when !bytes.isText() && connection.has(Trait.TEXT_PATHS) -> reject.accept(texts.get("file.notText"));
                 case LocalFiles.Content.Data(Bytes bytes) -> use.accept(bytes);
-                case LocalFiles.Content.TooLarge(int maxBytes) -> reject.accept(texts.get("file.tooLarge", maxBytes / 1024));
-                case LocalFiles.Content.Unreadable(String details) -> reject.accept(texts.get("file.unreadable", details));
+                case LocalFiles.Content.TooLarge(int maxBytes) ->
+                    reject.accept(texts.get("file.tooLarge", maxBytes / 1024));
+                case LocalFiles.Content.Unreadable(String details) ->
+                    reject.accept(texts.get("file.unreadable", details));
             }
         });
     }

@@ -93,8 +93,8 @@ public record Settings(
             return new Dividers(0.25, 0.76, 0.55, ColumnWidths.defaults(), DetailsChoice.NONE);
         }
 
-        Dividers with(ColumnWidths newColumns) {
-            return new Dividers(tree, details, tools, newColumns, detailsChoice);
+        Dividers with(ColumnWidths newColumns, DetailsChoice newChoice) {
+            return new Dividers(tree, details, tools, newColumns, newChoice);
         }
     }
 

@@ -37,6 +37,7 @@ public final class SettingsStore {
     private final Background background;
     private final Consumer<String> warn;
     private final ObjectProperty<ColumnWidths> columns;
+    private final ObjectProperty<Settings.DetailsChoice> detailsChoice;
     private final ObjectProperty<List<Connection>> connections;
     private final ObjectProperty<Boolean> keepsClustersRunning;
     private final ObjectProperty<Settings.Appearance> appearance;
@@ -76,6 +77,7 @@ public final class SettingsStore {
         windowBounds = stored(settings.bounds());
         dividers = stored(settings.dividers());
         columns = stored(settings.dividers().columns());
+        detailsChoice = stored(settings.dividers().detailsChoice());
         selectedTab = stored(settings.selectedTab());
         clusters = stored(settings.clusters());
         production = clusters.map(KnownClusters::production);
@@ -85,6 +87,11 @@ public final class SettingsStore {
             hasWarned = false;
             clusters.set(clusters.get().with(now));
         });
+    }
+
+    /** Whether the user has opened or closed the Details pane, shared by all pages; saved when it changes. */
+    public ObjectProperty<Settings.DetailsChoice> detailsChoiceProperty() {
+        return detailsChoice;
     }
 
     /** The column widths of the directory table, shared by all pages; saved when they change. */
@@ -390,7 +397,7 @@ public final class SettingsStore {
         settings = new Settings(
                 preferences,
                 windowBounds.get(),
-                dividers.get().with(columns.get()),
+                dividers.get().with(columns.get(), detailsChoice.get()),
                 wrapping.get(),
                 formatsJson.get(),
                 exports.get(),

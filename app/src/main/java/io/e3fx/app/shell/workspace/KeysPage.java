@@ -111,7 +111,8 @@ final class KeysPage implements AutoCloseable {
                 center,
                 details::get,
                 hasDetails,
-                settingsStore.settings().dividers());
+                settingsStore.settings().dividers(),
+                settingsStore.detailsChoiceProperty());
         slot = new Slot(split);
         frame.setCenter(slot);
         line = new KeyLine(
@@ -194,7 +195,9 @@ final class KeysPage implements AutoCloseable {
         tabs.register(commands, panes.drawer(), center::focusValue);
         commands.on(AppCommand.EDIT, () -> center.edit(commands))
                 .on(AppCommand.LOAD_VALUE, this::loadValue)
-                .enableWhen(AppCommand.LOAD_VALUE, center.editor().visibleProperty().and(center.editor().showsValue()))
+                .enableWhen(
+                        AppCommand.LOAD_VALUE,
+                        center.editor().visibleProperty().and(center.editor().showsValue()))
                 .on(AppCommand.SAVE, center.editor()::save)
                 .toggle(AppCommand.COMPARE, center.editor().comparingProperty(), center.editor()::toggleComparison)
                 .on(AppCommand.REVERT, cluster.editor()::revert)
@@ -205,7 +208,11 @@ final class KeysPage implements AutoCloseable {
     }
 
     private void loadValue() {
-        cluster.editor().stateProperty().get().path().ifPresent(key -> new LoadValueDialog(page, key, center::focusValue).show());
+        cluster.editor()
+                .stateProperty()
+                .get()
+                .path()
+                .ifPresent(key -> new LoadValueDialog(page, key, center::focusValue).show());
     }
 
     /** Makes a search end at its match, or at a next step if there is none. */

@@ -7,6 +7,7 @@ import io.e3fx.app.ui.Texts;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -40,7 +41,7 @@ final class KeysSplit extends SplitPane {
     private final ObservableValue<Boolean> hasDetails;
     private final BooleanProperty detailsShown = new SimpleBooleanProperty();
     private double detailsDivider;
-    private DetailsChoice detailsChoice;
+    private final ObjectProperty<DetailsChoice> detailsChoice;
 
     /** Present while the window is narrow: the layout to return to. */
     private Optional<WideLayout> folded = Optional.empty();
@@ -53,7 +54,8 @@ final class KeysSplit extends SplitPane {
             Region center,
             Supplier<Node> detailsContent,
             ObservableValue<Boolean> hasDetails,
-            Settings.Dividers dividers) {
+            Settings.Dividers dividers,
+            ObjectProperty<DetailsChoice> detailsChoice) {
         this.detailsContent = detailsContent;
         details.getStyleClass().add("details-pane");
         middle = new BorderPane(center);
@@ -65,8 +67,8 @@ final class KeysSplit extends SplitPane {
         setResizableWithParent(details, false);
         setDividerPositions(dividers.tree());
         detailsDivider = dividers.details();
-        detailsChoice = dividers.detailsChoice();
-        detailsShown.set(detailsChoice == DetailsChoice.OPEN);
+        this.detailsChoice = detailsChoice;
+        detailsShown.set(detailsChoice.get() == DetailsChoice.OPEN);
         hasDetails.subscribe(_ -> showDetails());
         detailsShown.subscribe(_ -> showDetails());
     }
@@ -91,7 +93,7 @@ final class KeysSplit extends SplitPane {
     }
 
     private boolean wantsDetails() {
-        return switch (detailsChoice) {
+        return switch (detailsChoice.get()) {
             case OPEN -> true;
             case CLOSED -> false;
             case NONE -> getWidth() >= MIN_WIDE_WIDTH;
@@ -111,14 +113,14 @@ final class KeysSplit extends SplitPane {
         toggle.selectedProperty().bindBidirectional(detailsShown);
         toggle.setOnAction(_ -> {
             if (folded.isEmpty()) {
-                detailsChoice = toggle.isSelected() ? DetailsChoice.OPEN : DetailsChoice.CLOSED;
+                detailsChoice.set(toggle.isSelected() ? DetailsChoice.OPEN : DetailsChoice.CLOSED);
             }
         });
         return toggle;
     }
 
     private WideLayout layoutAt(double width) {
-        return new WideLayout(getDividerPositions()[0], detailsDivider(), detailsChoice, width);
+        return new WideLayout(getDividerPositions()[0], detailsDivider(), detailsChoice.get(), width);
     }
 
     private void foldOrUnfold(double before, double width) {

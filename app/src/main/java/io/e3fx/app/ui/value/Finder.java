@@ -117,7 +117,8 @@ public final class Finder implements AutoCloseable {
 
     /** Lets Escape close the find bar while the text has the focus. */
     public void escape(KeyEvent press) {
-        if (press.getCode() == KeyCode.ESCAPE && bar.ifBuilt().filter(Node::isVisible).isPresent()) {
+        if (press.getCode() == KeyCode.ESCAPE
+                && bar.ifBuilt().filter(Node::isVisible).isPresent()) {
             bar.get().dismiss();
             press.consume();
         }

@@ -24,8 +24,16 @@ public final class KeyViews {
         boolean canShow(ByteKind value) {
             return switch (display) {
                 case BYTES, HEX, BASE64 -> true;
-                case AS_IS, EXPANDED, UNESCAPED, FORMATTED, MINIFIED, DECODED, DECODED_BYTES, UNPACKED, OBJECT, PROTOBUF ->
-                    value == kind;
+                case AS_IS,
+                        EXPANDED,
+                        UNESCAPED,
+                        FORMATTED,
+                        MINIFIED,
+                        DECODED,
+                        DECODED_BYTES,
+                        UNPACKED,
+                        OBJECT,
+                        PROTOBUF -> value == kind;
             };
         }
 

@@ -255,7 +255,8 @@ final class ValueViewModel implements AutoCloseable {
             Display natural = selected.map(KeyViews.View::display).orElse(Display.of(kind, isEditable));
             if (!natural.isEditable()) {
                 // Switch the display now, so that a Secret's raw bytes do not stay visible while it is being decoded.
-                Charset charset = selected.map(KeyViews.View::charset).orElse(state.get().charset());
+                Charset charset =
+                        selected.map(KeyViews.View::charset).orElse(state.get().charset());
                 state.set(state.get().withDisplay(natural, charset));
                 blank();
             }
@@ -281,7 +282,8 @@ final class ValueViewModel implements AutoCloseable {
         finishPending();
         Display display = state.get().display();
         ByteKind kind = state.get().facts().bytes();
-        Display editable = views.selected(key, kind, true).map(KeyViews.View::display).orElse(Display.of(kind, true));
+        Display editable =
+                views.selected(key, kind, true).map(KeyViews.View::display).orElse(Display.of(kind, true));
         TextBuffer.State shown = buffer.stateProperty().get();
         boolean isReformatted = editable == Display.AS_IS && display.isReformatted();
         boolean isInPlace = display == editable || display.isExpansion();

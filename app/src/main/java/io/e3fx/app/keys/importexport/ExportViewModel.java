@@ -244,7 +244,6 @@ public final class ExportViewModel implements AutoCloseable {
                     .orElseGet(() -> ExportAdapter.adaptKeepingAllKeys(all, keyNames, separator, FileFormat.CSV));
             Export prepared = withLists ? ExportLists.apply(adapted) : adapted;
             String preview = prepared.preview();
-            boolean hasLists = ExportLists.areIn(prepared);
             return () -> {
                 export = Optional.of(prepared);
                 format.set(prepared.format());
@@ -252,7 +251,8 @@ public final class ExportViewModel implements AutoCloseable {
                     // Read the keys again, so that they and their TTLs are from the same time.
                     read(true);
                 } else {
-                    state.set(new State.Ready(prepared.keyCount(), revision, prepared.losses(), preview, hasLists));
+                    state.set(new State.Ready(
+                            prepared.keyCount(), revision, prepared.losses(), preview, prepared.hasLists()));
                 }
             };
         });

@@ -29,9 +29,16 @@ import tools.jackson.core.exc.JacksonIOException;
  *
  * @param entries the entries in output order
  * @param top the name of the one mapping that holds all entries of a nested file; empty for none
+ * @param hasLists whether {@link ExportLists} has made a list
  */
 public record Export(
-        FileFormat format, char separator, Spool<FileEntry> entries, int keyCount, Losses losses, String top)
+        FileFormat format,
+        char separator,
+        Spool<FileEntry> entries,
+        int keyCount,
+        Losses losses,
+        String top,
+        boolean hasLists)
         implements AutoCloseable {
 
     private static final int MAX_PREVIEW_CHARACTERS = 2_000;
@@ -44,7 +51,7 @@ public record Export(
     /** The beginning of the file, without its byte-order mark. For Kubernetes it lists the objects, to keep Secrets masked. */
     public String preview() throws IOException {
         if (format == FileFormat.KUBERNETES) {
-            return new Export(FileFormat.FOLDER, separator, entries, keyCount, losses, top).preview();
+            return new Export(FileFormat.FOLDER, separator, entries, keyCount, losses, top, false).preview();
         }
         StringWriter out = new StringWriter();
         // Allow one extra character for the byte-order mark.

@@ -65,7 +65,13 @@ public final class ExportAdapter {
                 fitting.adapt(source, Naming.RELATIVE, fitting::belowTop, entries);
             }
             return new Export(
-                    format, separator, entries, fitting.count, fitting.losses.losses(), fitting.count == 0 ? "" : top);
+                    format,
+                    separator,
+                    entries,
+                    fitting.count,
+                    fitting.losses.losses(),
+                    fitting.count == 0 ? "" : top,
+                    false);
         } catch (RuntimeException e) {
             entries.close();
             throw e;

@@ -69,22 +69,6 @@ public final class ExportLists {
         }
     }
 
-    /** Whether {@link #apply} has made a list. Blocks. */
-    public static boolean areIn(Export export) {
-        if (!export.format().supportsLists()) {
-            return false;
-        }
-        for (Spool.Item<FileEntry> item : export.entries()) {
-            IntBuffer positions = positions(item);
-            while (positions.hasRemaining()) {
-                if (positions.get() < 0) {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
     /** Whether the entry's directory at this depth is a list. */
     static boolean isList(Spool.Item<FileEntry> item, int depth) {
         return positions(item).get(depth + 1) < 0;
@@ -107,7 +91,8 @@ public final class ExportLists {
                 lists.isEmpty() ? export.entries() : sortItems(),
                 export.keyCount(),
                 losses.losses(),
-                export.top());
+                export.top(),
+                !lists.isEmpty());
     }
 
     private void inspect(Spool.Item<FileEntry> item) {

@@ -58,6 +58,8 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     private int selected;
     private boolean isOneKey;
     private boolean haveLeadingSeparator = true;
+    private Bytes leastKey = Bytes.EMPTY;
+    private Bytes greatestKey = Bytes.EMPTY;
 
     /**
      * Creates an empty source.
@@ -131,6 +133,12 @@ public final class ExportSource implements TreeSink, AutoCloseable {
         }
         isOneKey = key.equals(selection.getFirst());
         haveLeadingSeparator &= key.bytes().indexOf(separator, 0) == 0;
+        if (count == 0 || key.bytes().compareTo(leastKey) < 0) {
+            leastKey = key.bytes();
+        }
+        if (key.bytes().compareTo(greatestKey) > 0) {
+            greatestKey = key.bytes();
+        }
         spool.add(
                 arrivesInKeyOrder ? sortKey(key) : Bytes.EMPTY,
                 count + (key.isOwnKey() ? OWN_RANK : 0),
@@ -209,7 +217,9 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     /** Whether the exported directory is a key itself. */
     boolean hasKeyWithoutRelativeName() {
         Bytes prefix = strippedPrefix();
-        return spool.entries().anyMatch(entry -> !entry.name().startsWith(prefix));
+        // The keys that begin with a prefix are adjacent.
+        boolean allHavePrefix = leastKey.startsWith(prefix) && greatestKey.startsWith(prefix);
+        return count > 0 && !allHavePrefix;
     }
 
     /** Returns the prefix that relative names lack. */

@@ -255,7 +255,7 @@ public final class ObjectExport {
                 }
                 previous = item.sortKey();
             }
-            return new Export(FileFormat.KUBERNETES, '/', documents, count, Losses.NONE, "");
+            return new Export(FileFormat.KUBERNETES, '/', documents, count, Losses.NONE, "", false);
         } catch (RuntimeException e) {
             documents.close();
             throw e;

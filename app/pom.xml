@@ -147,8 +147,8 @@
         <test.moduleArgs>@src/main/jvm/own-javafx.options --add-modules=jdk.httpserver,jdk.crypto.mscapi</test.moduleArgs>
       </properties>
     </profile>
-    <!-- Benchmarks use the same garbage collector as the app. -->
-    <profile><id>bench</id><properties><test.forks>1</test.forks><test.argLine>-Dglass.platform=Headless -Dprism.order=sw -XX:+UseG1GC -XX:MaxGCPauseMillis=50 -XX:Tier0InvokeNotifyFreqLog=5 -XX:Tier3InvocationThreshold=50 -XX:Tier3MinInvocationThreshold=25 -XX:Tier3CompileThreshold=500 -XX:Tier3BackEdgeThreshold=15000 -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</test.argLine></properties></profile>
+    <!-- Benchmarks use the same garbage collector and compilers as the app. -->
+    <profile><id>bench</id><properties><test.forks>1</test.forks><test.argLine>-Dglass.platform=Headless -Dprism.order=sw @src/main/jvm/tuning.options</test.argLine></properties></profile>
     <profile><id>display</id><properties><test.forks>1</test.forks><test.argLine>-Dprism.order=sw</test.argLine></properties></profile>
     <profile><id>pictures</id><properties><test.forks>1</test.forks><test.argLine>-Dprism.order=sw</test.argLine></properties></profile>
     <profile>

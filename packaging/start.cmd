@@ -63,7 +63,7 @@ rem If the JDK includes another JavaFX, puts ours on the class path. The later -
 :hide_javafx_of_jdk
 if not exist "%_E3FX_JDK%\lib\javafx.properties" exit /b 0
 call :options own-javafx
-set _E3FX_MODULES=--add-modules=jdk.crypto.mscapi -cp "%_E3FX_JAVAFX%\*;%_E3FX_LIB%\app\*"
+set _E3FX_MODULES="@%_E3FX_LIB%\app\tuning.options" --add-modules=jdk.crypto.mscapi -cp "%_E3FX_JAVAFX%\*;%_E3FX_LIB%\app\*"
 exit /b 0
 
 rem Sets the JVM options from the given file: "command", "window" or "own-javafx".

@@ -142,6 +142,7 @@ exec_java() {
     if [ "$program" = window ] && [ -n "$javafx" ]; then
         if java_includes_javafx; then
             options=own-javafx jars="$javafx/*:$jars"
+            set -- "@$lib/app/tuning.options" "$@"
         else
             set -- "--module-path=$javafx" "$@"
         fi

@@ -1,6 +1,5 @@
 package io.e3fx.app;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.ThreadMXBean;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.transport.Scheduler;
@@ -20,17 +19,31 @@ import javafx.stage.Window;
 import javafx.util.Subscription;
 
 /**
- * Runs one full garbage collection when the app has become idle, so that it returns unused memory. The collection
- * pauses all threads. Confined to the FX thread.
+ * Runs a full garbage collection when the app has become idle, so that it returns unused memory, and again if the heap
+ * grows while it stays idle. The collection pauses all threads. Confined to the FX thread.
  */
 final class IdleCollector {
 
-    private static final String MIN_FREE = "MinHeapFreeRatio";
-    private static final String MAX_FREE = "MaxHeapFreeRatio";
+    /** The heap whose size this class controls. */
+    interface Heap {
+        long sizeBytes();
+
+        /** Collects, and returns the free space to the system. */
+        void shrink();
+
+        /** Restores the free space that keeps collections rare. Does not block. */
+        void grow();
+    }
+
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
     /** The app is idle after this many consecutive checks without activity. */
     static final int IDLE_CHECKS = 6;
+
+    /** An app that stays idle is collected again at most once in this many checks, and only if its heap has grown. */
+    static final int REPEAT_CHECKS = 60;
+
+    private static final int MAX_GROWTH_PERCENT = 5;
 
     /**
      * Polls and watches may allocate this much between two checks. More is work that the Tasks pane does not list, such
@@ -49,19 +62,21 @@ final class IdleCollector {
             ScrollEvent.ANY);
 
     private final BooleanSupplier hasRunningTasks;
-    private final Runnable collect;
+    private final Heap heap;
     private boolean hadInput;
     private long allocatedBytes;
     private long quietChecks;
+    private long shrunkHeapBytes;
+    private boolean isShrunk;
 
-    IdleCollector(BooleanSupplier hasRunningTasks, Runnable collect) {
+    IdleCollector(BooleanSupplier hasRunningTasks, Heap heap) {
         this.hasRunningTasks = hasRunningTasks;
-        this.collect = collect;
+        this.heap = heap;
     }
 
     /** Collects this JVM's heap after each period of activity, until the subscription ends. */
     static Subscription start(BooleanSupplier hasRunningTasks) {
-        IdleCollector collector = new IdleCollector(hasRunningTasks, IdleCollector::shrinkHeap);
+        IdleCollector collector = new IdleCollector(hasRunningTasks, new G1Heap());
         FxMailbox mailbox = FxMailbox.onPulse();
         Thread checks = Scheduler.SYSTEM.start("idle-collector", () -> {
             try {
@@ -77,25 +92,12 @@ final class IdleCollector {
         return collector.observeInput().and(checks::interrupt);
     }
 
-    /**
-     * Tightens G1's sizing only for this collection. As JVM options, these ratios would also shrink the heap during the
-     * launch and during tasks, which then collect more often.
-     */
-    private static void shrinkHeap() {
-        HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        String usualMin = jvm.getVMOption(MIN_FREE).getValue();
-        String usualMax = jvm.getVMOption(MAX_FREE).getValue();
-        // The order matters, because the JVM rejects a minimum above the maximum.
-        jvm.setVMOption(MIN_FREE, "0");
-        jvm.setVMOption(MAX_FREE, "30");
-        System.gc();
-        jvm.setVMOption(MAX_FREE, usualMax);
-        jvm.setVMOption(MIN_FREE, usualMin);
-    }
-
     /** Observes all windows, including the dialogs and menus that open before the subscription ends. */
     Subscription observeInput() {
-        EventHandler<InputEvent> filter = _ -> hadInput = true;
+        EventHandler<InputEvent> filter = _ -> {
+            hadInput = true;
+            resume();
+        };
         // A window ignores a filter that it already has.
         Runnable addFilters = () -> {
             for (Window window : Window.getWindows()) {
@@ -106,15 +108,34 @@ final class IdleCollector {
         return Window.getWindows().subscribe(addFilters);
     }
 
-    /** Collects if the app has just become idle, given what the JVM has allocated since its start. */
+    /** Collects if that is due, given what the JVM has allocated since its start. */
     void check(long totalAllocatedBytes) {
         boolean isWorking = totalAllocatedBytes - allocatedBytes > MAX_IDLE_BYTES;
         boolean isActive = hadInput || isWorking || hasRunningTasks.getAsBoolean();
         allocatedBytes = totalAllocatedBytes;
         hadInput = false;
         quietChecks = isActive ? 0 : quietChecks + 1;
-        if (quietChecks == IDLE_CHECKS) {
-            collect.run();
+        if (isActive) {
+            resume();
+        } else if (isDue()) {
+            heap.shrink();
+            shrunkHeapBytes = heap.sizeBytes();
+            isShrunk = true;
         }
+    }
+
+    private void resume() {
+        if (isShrunk) {
+            isShrunk = false;
+            heap.grow();
+        }
+    }
+
+    private boolean isDue() {
+        if (quietChecks % REPEAT_CHECKS != IDLE_CHECKS) {
+            return false;
+        }
+        boolean hasGrown = heap.sizeBytes() > shrunkHeapBytes * (100 + MAX_GROWTH_PERCENT) / 100;
+        return quietChecks == IDLE_CHECKS || hasGrown;
     }
 }

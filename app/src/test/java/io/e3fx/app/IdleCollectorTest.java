@@ -2,6 +2,7 @@ package io.e3fx.app;
 
 import static io.e3fx.app.IdleCollector.IDLE_CHECKS;
 import static io.e3fx.app.IdleCollector.MAX_IDLE_BYTES;
+import static io.e3fx.app.IdleCollector.REPEAT_CHECKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.ui.FxExtension;
@@ -21,16 +22,51 @@ import org.testfx.api.FxRobot;
 
 class IdleCollectorTest {
 
-    private static final int MANY_CHECKS = 10 * IDLE_CHECKS;
+    private static final int MANY_CHECKS = 3 * REPEAT_CHECKS;
+    private static final long SHRUNK_BYTES = 100 << 20;
 
     private boolean hasTask;
     private int collections;
+    private int growths;
     private long allocatedBytes;
-    private final IdleCollector collector = new IdleCollector(() -> hasTask, () -> collections++);
+    private long heapBytes = SHRUNK_BYTES;
+    private final IdleCollector collector = new IdleCollector(() -> hasTask, new IdleCollector.Heap() {
+        @Override
+        public long sizeBytes() {
+            return heapBytes;
+        }
+
+        @Override
+        public void shrink() {
+            collections++;
+            heapBytes = SHRUNK_BYTES;
+        }
+
+        @Override
+        public void grow() {
+            growths++;
+        }
+    });
 
     @Test
     void collectsOnceAfterStart() {
         assertCollectsOnceWhenIdle();
+    }
+
+    @Test
+    void collectsAgainWhenIdleHeapHasGrownButNotAtOnce() {
+        assertCollectsOnceWhenIdle();
+        heapBytes = SHRUNK_BYTES * 105 / 100;
+        check(MANY_CHECKS, 0);
+        assertThat(collections).isZero();
+
+        for (int times = 0; times < 2; times++) {
+            heapBytes = SHRUNK_BYTES * 106 / 100;
+            check(REPEAT_CHECKS - 1, 0);
+            assertThat(collections).isEqualTo(times);
+            check(1, 0);
+            assertThat(collections).isEqualTo(times + 1);
+        }
     }
 
     @Test
@@ -47,6 +83,7 @@ class IdleCollectorTest {
         for (int period = 0; period < 2; period++) {
             check(MANY_CHECKS, MAX_IDLE_BYTES + 1);
             assertCollectsOnceWhenIdle();
+            assertThat(growths).isEqualTo(period);
         }
     }
 
@@ -64,6 +101,11 @@ class IdleCollectorTest {
 
             typeSlowly(earlier, key);
             assertCollectsOnceWhenIdle();
+            later.fireEvent(key);
+            assertThat(growths)
+                    .as("the first input grows the heap, without waiting for a check")
+                    .isOne();
+            check(1, 0);
             typeSlowly(later, chinese);
             assertCollectsOnceWhenIdle();
         });

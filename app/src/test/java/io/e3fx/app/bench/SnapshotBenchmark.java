@@ -65,8 +65,7 @@ class SnapshotBenchmark {
         System.out.print(run(
                 java,
                 "-Xmx512m",
-                "-XX:+UseG1GC",
-                "-XX:MaxGCPauseMillis=50",
+                "@src/main/jvm/tuning.options",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-De3fx.bench.megabytes=" + FILE_MB,
                 "-cp",

@@ -420,7 +420,7 @@ class StartScriptTest {
         Files.writeString(folder.resolve("jdk", file), line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
 
         assertThat(run(portable).out())
-                .contains("/own-javafx.options\n", javafx + "/*:")
+                .contains("/own-javafx.options\n", "/tuning.options\n", javafx + "/*:")
                 .doesNotContain("--module-path");
         assertThat(run(portable, "ls").out()).contains("/command.options\n");
     }

@@ -1,8 +1,8 @@
 package io.e3fx.app;
 
 /**
- * The limits that the benchmarks enforce through {@link GoalChecks}. Each is a count, or a ratio to a reference in the same
- * run, so that it does not depend on the machine's speed. A step is the time that {@link MinimalProgram} takes to show the
+ * The limits that the benchmarks enforce through {@link GoalChecks}. Each is a count, a size, or a ratio to a reference in
+ * the same run, so that it does not depend on the machine's speed. A step is the time that {@link MinimalProgram} takes to show the
  * next key.
  */
 public enum Goal {
@@ -25,6 +25,11 @@ public enum Goal {
     FIRST_MATCH(5, "first match of a path among a million keys, relative to etcdctl"),
     SORTING(3.9, "reading 10,000 rows and sorting them by a JSON field, relative to etcdctl"),
     CLOSED_TABS(30, "megabytes of heap that 20 closed tabs leave behind"),
+    MILLION_KEYS_PEAK(
+            600, "resident MiB at the peak of browsing a million keys, previewing their delete and exporting them"),
+    UNDO_PEAK(500, "resident MiB at the peak of deleting 100,000 keys and undoing that"),
+    UNTOUCHED_MEMORY(320, "resident MiB of an app that has been untouched for 30 minutes"),
+    UNTOUCHED_GROWTH(1.1, "that memory, relative to that after its first minute"),
     IDLE_MEMORY(1.6, "idle memory after three saves of 1 MiB, relative to that after connecting"),
     IDLE_REQUESTS(60, "requests per minute of a minimized tab with three members"),
     IDLE_CPU(1.2, "CPU time of a minimized app, relative to an idle etcd member"),

@@ -190,7 +190,7 @@ class BulkBenchmark {
         }
     }
 
-    private static void choose(AppCommand command, ProcessDriver driver) {
+    static void choose(AppCommand command, ProcessDriver driver) {
         driver.await("the directory", LONG, () -> driver.isInTree("/a"));
         driver.reveal("/a");
         driver.await(
@@ -200,12 +200,12 @@ class BulkBenchmark {
         run(command, driver);
     }
 
-    private static void run(AppCommand command, ProcessDriver driver) {
+    static void run(AppCommand command, ProcessDriver driver) {
         driver.await("the command", LONG, () -> !driver.menuItem(command).isDisable());
         driver.choose(command);
     }
 
-    private static void confirm(ProcessDriver driver) {
+    static void confirm(ProcessDriver driver) {
         driver.await("the dialog", LONG, () -> driver.isUsable("#dialog-action"));
         driver.robot()
                 .interact(() ->
@@ -213,7 +213,7 @@ class BulkBenchmark {
     }
 
     /** Starts a task, and waits until it has ended without a failure. */
-    private static void finish(Runnable start, ProcessDriver driver) {
+    static void finish(Runnable start, ProcessDriver driver) {
         List<Task> tasks =
                 FxExtension.onFx(() -> driver.workspace().cluster().tasks().tasks());
         int count = FxExtension.onFx(tasks::size);

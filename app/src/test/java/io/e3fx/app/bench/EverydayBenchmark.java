@@ -1,5 +1,6 @@
 package io.e3fx.app.bench;
 
+import static io.e3fx.app.bench.MemoryBenchmark.residentMebibytes;
 import static io.e3fx.testkit.ExternalProgram.ETCD;
 
 import io.e3fx.app.Goal;
@@ -11,7 +12,6 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.testkit.Needs;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -202,14 +202,6 @@ class EverydayBenchmark {
         return IntStream.range(0, 30)
                 .mapToObj(field -> "  \"limit%d\": %d".formatted(field, number + field))
                 .collect(Collectors.joining(",\n", "{\n", "\n}"));
-    }
-
-    private static double residentMebibytes() throws IOException {
-        String resident = Files.readAllLines(Path.of("/proc/self/status")).stream()
-                .filter(line -> line.startsWith("VmRSS:"))
-                .findFirst()
-                .orElseThrow();
-        return Long.parseLong(resident.replaceAll("\\D", "")) / 1024.0;
     }
 
     /** Tracks the most CPU time that the FX thread has used between two frames. Confined to that thread. */

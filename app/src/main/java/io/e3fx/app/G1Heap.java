@@ -3,7 +3,6 @@ package io.e3fx.app;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.e3fx.client.transport.Scheduler;
 import java.lang.management.ManagementFactory;
-import java.lang.ref.Reference;
 
 /** This JVM's heap, as the options in {@code window.options} size it. */
 final class G1Heap implements IdleCollector.Heap {
@@ -40,7 +39,9 @@ final class G1Heap implements IdleCollector.Heap {
     @Override
     public void grow() {
         if (runtime.maxMemory() - runtime.totalMemory() > 4L * GROWTH_BYTES) {
-            var _ = Scheduler.SYSTEM.start("heap-growth", () -> Reference.reachabilityFence(new byte[GROWTH_BYTES]));
+            var _ = Scheduler.SYSTEM.start("heap-growth", () -> {
+                byte[] _ = new byte[GROWTH_BYTES];
+            });
         }
     }
 }

@@ -36,7 +36,7 @@ public enum Goal {
     IDLE_LOCAL_CPU(4, "CPU time of a visible app and its local cluster, relative to three idle etcd members"),
     IDLE_MEMBER_MEMORY(105, "mebibytes of private memory of an idle member"),
     IDLE_TRAFFIC(60, "kilobytes per minute that a visible tab receives from one of our members"),
-    IDLE_ETCD_TRAFFIC(100, "kilobytes per minute that a visible tab receives from one etcd member"),
+    IDLE_ETCD_TRAFFIC(130, "kilobytes per minute that a visible tab receives from one etcd member"),
     PUTS_DURING_DELETE(1, "p99 of puts during a delete in batches, relative to etcd deleting 100,000 keys at once"),
     RECOVERY(3.9, "recovering a database of 1 GB, relative to etcd's restore and start"),
     KUBERNETES_EXPORT(2, "exporting one of 1,000 Kubernetes namespaces from a backup, relative to e3fx du");

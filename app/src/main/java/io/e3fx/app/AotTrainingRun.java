@@ -6,6 +6,7 @@ import io.e3fx.app.local.LocalClusterControl;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.MainWindow;
 import io.e3fx.app.shell.workspace.Workspace;
+import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -15,14 +16,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.application.Application;
-import javafx.application.Platform;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
@@ -95,8 +97,10 @@ public final class AotTrainingRun extends Application {
         await(_ -> stage.getScene().lookup(".keyspaces").isVisible());
         then(page -> page.run(AppCommand.OTHER_API));
         browseKeys();
+        Set<Workspace> local = new HashSet<>();
+        then(local::add);
         then(page -> window.openRemote(page.cluster().session().access().endpoints()));
-        await(page -> !page.cluster().memberActions().isLocal() && hasRead(page, TreePath.ROOT));
+        await(page -> !local.contains(page) && hasRead(page, TreePath.ROOT));
         await(_ ->
                 !Wiring.settingsFile(home).load().settings().clusters().open().isEmpty());
         Stage next = new Stage();
@@ -108,8 +112,9 @@ public final class AotTrainingRun extends Application {
         clock.setOnFinished(_ -> System.exit(1));
         then(_ -> {
             clock.stop();
-            wiring.close(() ->
-                    Platform.runLater(() -> next.fireEvent(new WindowEvent(next, WindowEvent.WINDOW_CLOSE_REQUEST))));
+            FxMailbox mailbox = FxMailbox.onPulse();
+            wiring.close(
+                    () -> mailbox.post(() -> next.fireEvent(new WindowEvent(next, WindowEvent.WINDOW_CLOSE_REQUEST))));
         });
         clock.play();
     }

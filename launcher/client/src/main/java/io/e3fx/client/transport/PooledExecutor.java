@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 final class PooledExecutor extends AbstractExecutorService {
     private final String name;
     private final Executor pool;
+    private final Scheduler clock;
 
     // Guarded by this.
     private final Set<Thread> running = new HashSet<>();
@@ -23,9 +24,10 @@ final class PooledExecutor extends AbstractExecutorService {
     private boolean isInterrupted;
 
     /** Creates an executor whose threads have this name while they run its tasks. */
-    PooledExecutor(String name, Executor pool) {
+    PooledExecutor(String name, Executor pool, Scheduler clock) {
         this.name = name;
         this.pool = pool;
+        this.clock = clock;
     }
 
     @Override
@@ -90,9 +92,9 @@ final class PooledExecutor extends AbstractExecutorService {
 
     @Override
     public synchronized boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
-        long startNanos = System.nanoTime();
+        long startNanos = clock.nanoTime();
         while (!isTerminated()) {
-            long remainingNanos = unit.toNanos(timeout) - (System.nanoTime() - startNanos);
+            long remainingNanos = unit.toNanos(timeout) - (clock.nanoTime() - startNanos);
             if (remainingNanos <= 0) {
                 return false;
             }

@@ -39,7 +39,7 @@ public interface Scheduler extends InstantSource {
 
         @Override
         public ExecutorService executor(String name) {
-            return new PooledExecutor(name, pool);
+            return new PooledExecutor(name, pool, this);
         }
 
         @Override

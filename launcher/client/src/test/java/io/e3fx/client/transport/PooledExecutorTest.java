@@ -52,7 +52,7 @@ class PooledExecutorTest {
     void taskThatBeginsAfterShutdownIsInterruptedAndAwaited() throws Exception {
         Queue<Runnable> pool = new ArrayDeque<>();
         AtomicBoolean wasInterrupted = new AtomicBoolean();
-        ExecutorService executor = new PooledExecutor("late", pool::add);
+        ExecutorService executor = new PooledExecutor("late", pool::add, Scheduler.SYSTEM);
         executor.execute(() -> wasInterrupted.set(Thread.interrupted()));
         executor.shutdownNow();
         assertThat(executor.awaitTermination(0, TimeUnit.SECONDS)).isFalse();

@@ -299,6 +299,8 @@ public final class Nodes {
      */
     public static void addLazily(Pane pane, Node... parts) {
         List<Node> order = List.of(parts);
+        // A binding refers to its node weakly, so nothing else may keep a part that is not in the scene.
+        pane.getProperties().put(Nodes.class, order);
         for (Node part : order) {
             part.visibleProperty().subscribe(isShown -> {
                 if (isShown && part.getParent() == null) {

@@ -284,7 +284,7 @@ class ArchitectureTest {
             .and()
             .resideOutsideOfPackage("..ssh..")
             .and()
-            .haveNameNotMatching(".*\\.(Scheduler|PooledExecutor|Wiring|LocalClusterControl|TimedPattern)(\\$.*)?")
+            .haveNameNotMatching(".*\\.(Scheduler|Wiring|LocalClusterControl|TimedPattern)(\\$.*)?")
             .should()
             .accessTargetWhere(DescribedPredicate.describe(
                     "it reads the system's time or starts a thread",

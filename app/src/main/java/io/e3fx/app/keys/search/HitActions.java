@@ -13,6 +13,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.tree.TtlRun;
 import java.time.Duration;
 import java.util.stream.Collectors;
+import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.ObservableList;
 import javafx.scene.control.Button;
@@ -65,11 +66,9 @@ final class HitActions extends VBox {
                         button("time", AppCommand.TTL),
                         button("delete", AppCommand.DELETE),
                         more));
-        Nodes.show(this, false);
-        selected.subscribe(() -> {
-            count.setText(page.text("tree.selected", selected.size()));
-            Nodes.show(this, !selected.isEmpty());
-        });
+        // The selection is briefly empty while the results are refreshed, which must not close the menu.
+        Nodes.shownWhen(this, Bindings.isNotEmpty(selected).or(more.showingProperty()));
+        selected.subscribe(() -> count.setText(page.text("tree.selected", selected.size())));
     }
 
     private Button button(String name, AppCommand command) {

@@ -39,6 +39,7 @@ class KubernetesWindowTest extends EditorWindow {
         driver.expect(
                 "the masked object",
                 () -> shownText().contains("password:") && !shownText().contains(PASSWORD));
+        driver.openDetails();
         driver.advance(Duration.ofSeconds(1));
         driver.expect("the change", () -> driver.showsPartly("aescbc-2\" \u2192 \"aescbc-1"));
         driver.click(".reveal-secret");

@@ -82,6 +82,7 @@ class TwoAtOnceTasksTest extends EditorWindow {
         append("/db/password", "2");
         append("/db/host", "2");
         long revision = cluster.revision();
+        driver.openDetails();
         driver.click("#tool-drafts");
         driver.click("#drafts-save-all");
         driver.expect("both changes", () -> driver.shows("db → db2") && driver.shows("pw → pw2"));

@@ -8,15 +8,17 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
-import io.e3fx.app.ui.WrappingRow;
+import io.e3fx.app.ui.ShrinkingRow;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.tree.TtlRun;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.collections.ObservableList;
 import javafx.scene.control.Button;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -26,6 +28,7 @@ import javafx.scene.layout.VBox;
 /** The row below the results, which counts the selected ones and acts on them. It is absent without a selection. */
 final class HitActions extends VBox {
     private static final Duration TTL_EXTENSION = Duration.ofHours(1);
+    private static final double MIN_WIDTH_FOR_TEXTS = 280;
 
     private final Page page;
     private final Controls ui;
@@ -59,20 +62,28 @@ final class HitActions extends VBox {
         more.setAccessibleText(ui.text("actions"));
         more.setTooltip(new Tooltip(ui.text("actions")));
         more.getStyleClass().addAll(Styles.SMALL, Styles.FLAT, Styles.BUTTON_ICON, Tweaks.NO_ARROW);
-        getChildren()
-                .add(new WrappingRow(
-                        "search-actions",
-                        Nodes.grow(count),
-                        button("time", AppCommand.TTL),
-                        button("delete", AppCommand.DELETE),
-                        more));
+        ShrinkingRow row = new ShrinkingRow(
+                "search-actions",
+                Nodes.grow(count),
+                button("time", Icon.CLOCK, AppCommand.TTL),
+                button("delete", Icon.DELETE, AppCommand.DELETE),
+                more);
+        row.setOptional(List.of(count));
+        getChildren().add(row);
         // The selection is briefly empty while the results are refreshed, which must not close the menu.
         Nodes.shownWhen(this, Bindings.isNotEmpty(selected).or(more.showingProperty()));
         selected.subscribe(() -> count.setText(page.text("tree.selected", selected.size())));
     }
 
-    private Button button(String name, AppCommand command) {
-        return commands.bind(command, ui.button(name, () -> commands.run(command)));
+    /** In a narrow row, the button is only its icon, which leaves space for the count. */
+    private Button button(String name, Icon icon, AppCommand command) {
+        Button button = ui.button(name, icon, () -> commands.run(command));
+        button.setTooltip(new Tooltip(ui.text(name)));
+        widthProperty().subscribe(width -> {
+            boolean isNarrow = width.doubleValue() < MIN_WIDTH_FOR_TEXTS;
+            button.setContentDisplay(isNarrow ? ContentDisplay.GRAPHIC_ONLY : ContentDisplay.TEXT_ONLY);
+        });
+        return commands.bind(command, button);
     }
 
     private MenuItem item(String name, AppCommand needed, Runnable action) {

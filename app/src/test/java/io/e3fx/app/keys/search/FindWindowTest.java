@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
@@ -156,6 +158,35 @@ class FindWindowTest extends KitWindow {
         driver.press(KeyCode.SHIFT, KeyCode.UP);
         driver.expect("the count", () -> driver.shows("2 selected"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+    }
+
+    @Test
+    void actionsStayOnOneLineInANarrowWindow() {
+        for (int i = 0; i < 100; i++) {
+            put("/app/o" + i, "");
+        }
+        driver.robot().interact(() -> wiring.window().window().setWidth(680));
+        driver.choose(SearchTool.OPEN);
+        type("o");
+        driver.press(KeyCode.DOWN);
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.expect(
+                "the selection", () -> driver.workspace().keys().selectedKeys().size() > 100);
+        driver.settle();
+        assertThat(driver.showsPartly("selected")).isTrue();
+        Bounds more = boundsOf("#search-actions");
+        assertThat(more.getCenterY())
+                .isBetween(
+                        boundsOf("#search-time").getMinY(),
+                        boundsOf("#search-time").getMaxY());
+        assertThat(more.getMaxX())
+                .isLessThanOrEqualTo(boundsOf("#search-results").getMaxX());
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+    }
+
+    private Bounds boundsOf(String query) {
+        Node node = driver.robot().lookup(query).query();
+        return FxExtension.onFx(() -> node.localToScene(node.getLayoutBounds()));
     }
 
     private List<HitCell> shownCells() {

@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.events;
 
 import io.e3fx.app.session.history.PastRevisions;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import java.util.Locale;
@@ -23,10 +24,19 @@ public sealed interface EventFilter {
             return new None();
         }
         OptionalLong number = PastRevisions.parse(typed);
-        if (number.orElse(0) > 0) {
+        if (number.orElse(0) > 0 && !isAddress(typed.strip(), number.getAsLong())) {
             return new Revision(number.getAsLong());
         }
         return new Path(typed.strip().toLowerCase(Locale.ROOT));
+    }
+
+    /** Dots belong to an IPv4 address or a part of one, unless the user's locale prints the number that way. */
+    private static boolean isAddress(String text, long number) {
+        long dots = text.chars().filter(each -> each == '.').count();
+        if (dots == 0) {
+            return false;
+        }
+        return dots == 3 || !text.equals(Texts.number(number));
     }
 
     default boolean matches(Event event) {

@@ -331,7 +331,7 @@ public final class SearchTool {
         press.consume();
     }
 
-    /** Opens the typed path if it names a key. A search in values would find only the keys that mention it. */
+    /** Opens the typed path if it names a key or a directory. A search in values would only list what mentions it. */
     private void enter() {
         if (!(model.state() instanceof State.InvalidPattern)) {
             rememberUsed();
@@ -348,12 +348,12 @@ public final class SearchTool {
             return;
         }
         awaited.set(Awaited.LOOKUP);
-        model.lookUp(path.key(), exists -> {
+        model.lookUp(path, found -> {
             if (awaited.get() != Awaited.LOOKUP) {
                 return;
             }
-            if (exists) {
-                openAwaited(() -> reveal(page.cluster().source().keys().locate(path.key())));
+            if (found.isPresent()) {
+                openAwaited(() -> reveal(found.get()));
             } else {
                 searchOrOpen();
             }

@@ -12,9 +12,9 @@ import io.e3fx.app.ui.TimeLeft;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.Key;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import java.time.Duration;
@@ -171,10 +171,20 @@ final class SearchViewModel implements AutoCloseable {
         onReset = action;
     }
 
-    /** Reports whether the key exists, unless another search starts first. A key that cannot be read does not exist. */
-    void lookUp(Key key, Consumer<Boolean> exists) {
+    /**
+     * Reports the key at a typed path, or else the directory, unless another search starts first. What cannot be read
+     * does not exist.
+     */
+    void lookUp(TreePath path, Consumer<Optional<TreePath>> found) {
         KeyAccess keys = source.get().keys();
-        lookup.request(() -> keys.get(key).isPresent(), exists, _ -> exists.accept(false));
+        lookup.request(() -> find(keys, path), found, _ -> found.accept(Optional.empty()));
+    }
+
+    private static Optional<TreePath> find(KeyAccess keys, TreePath path) throws EtcdException, InterruptedException {
+        if (keys.get(path.key()).isPresent()) {
+            return Optional.of(keys.locate(path.key()));
+        }
+        return keys.findInTree(path).map(KeyNode::path);
     }
 
     /** Starts a search, cancelling the previous one. */

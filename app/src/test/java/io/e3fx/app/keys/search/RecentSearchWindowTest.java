@@ -162,6 +162,29 @@ class RecentSearchWindowTest extends KitWindow {
     }
 
     @Test
+    void enterOpensATypedDirectoryWhileNamesAndValuesIsKept() {
+        driver.choose(SearchTool.OPEN);
+        type("db1");
+        driver.click("#search-values");
+        driver.click("#search-close");
+
+        for (String typed : List.of("/web", "/app/")) {
+            driver.choose(AppCommand.GO_TO);
+            type(typed);
+            driver.press(KeyCode.ENTER);
+            driver.expect("the tree", () -> text().isEmpty());
+            driver.expect(
+                    "the directory",
+                    () -> driver.workspace()
+                            .keys()
+                            .selectedProperty()
+                            .get()
+                            .filter(path -> path.text().equals(typed.substring(0, 4)))
+                            .isPresent());
+        }
+    }
+
+    @Test
     void storesNoSearch() throws Throwable {
         driver.choose(SearchTool.OPEN);
         type("s3cret");

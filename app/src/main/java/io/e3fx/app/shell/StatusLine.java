@@ -12,6 +12,7 @@ import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.transport.Endpoint;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.time.Duration;
@@ -53,9 +54,11 @@ final class StatusLine {
     private final BooleanProperty isLive = new SimpleBooleanProperty();
     private final BooleanExpression isCrowded =
             hasBanner.and(bar.widthProperty().lessThan(MIN_WIDTH_FOR_NAMES));
+    private final BooleanExpression isNarrow = bar.widthProperty().lessThan(MIN_WIDTH_FOR_STATE);
     private final SequencedMap<Object, NoticeBanner> notices = new LinkedHashMap<>();
     private final Banners welcomeBanners;
     private Banners banners;
+    private Optional<Workspace> shown = Optional.empty();
 
     StatusLine(PageContext context) {
         this.context = context;
@@ -65,7 +68,8 @@ final class StatusLine {
         Nodes.truncating(endpoint);
         slot.setMinWidth(0);
         isCrowded.subscribe(isNow -> Nodes.toggleStyleClass(bar, "crowded", isNow));
-        BooleanExpression lacksSpace = hasBanner.and(bar.widthProperty().lessThan(MIN_WIDTH_FOR_STATE));
+        BooleanExpression lacksSpace = hasBanner.and(isNarrow);
+        isNarrow.subscribe((_, _) -> shown.ifPresent(this::showCluster));
         Nodes.shownWhen(stateLabel, isLive.or(lacksSpace.not()));
         Nodes.shownWhen(
                 endpoint,
@@ -81,6 +85,7 @@ final class StatusLine {
 
     /** Shows the selected tab's state. A local cluster's tab has no workspace to show while it starts. */
     void show(Optional<Workspace> workspace, Optional<LocalViewModel> local) {
+        shown = workspace;
         Banners next = workspace.map(Workspace::banners).orElse(welcomeBanners);
         if (!next.equals(banners)) {
             banners.set(Banners.Source.NOTICE, List.of());
@@ -157,13 +162,7 @@ final class StatusLine {
         }
         endpoint.setText(status.endpoint()
                 .filter(_ -> !workspace.isSnapshot() && !cluster.lacksData())
-                .map(from -> {
-                    String name = cluster.memberName(from);
-                    boolean isNameUnknown = name.equals(from.authority());
-                    return isNameUnknown
-                            ? texts.get("status.unnamedEndpoint", from)
-                            : texts.get("status.endpoint", name, from);
-                })
+                .map(from -> source(cluster.memberName(from), from))
                 .map(text -> cluster.session()
                         .access()
                         .via()
@@ -174,6 +173,17 @@ final class StatusLine {
                         ? texts.get("status.narrowed.why", text)
                         : text)
                 .orElse(""));
+    }
+
+    private String source(String name, Endpoint from) {
+        boolean isNameUnknown = name.equals(from.authority());
+        if (isNarrow.get()) {
+            return isNameUnknown ? name : context.texts().get("status.endpoint.short", name, from.authority());
+        }
+        if (isNameUnknown) {
+            return context.texts().get("status.unnamedEndpoint", from);
+        }
+        return context.texts().get("status.endpoint", name, from);
     }
 
     private void showConnected(ClusterViewModel cluster, Icon healthy, String text, String textWithProblem) {
@@ -198,14 +208,14 @@ final class StatusLine {
                 .orElse("");
     }
 
-    private void showState(Icon shown, String text, Object... arguments) {
-        icon.show(shown);
-        Nodes.toggleStyleClass(indicator, "live", shown == Icon.LIVE);
-        Nodes.toggleStyleClass(indicator, "stale", shown == Icon.STALE);
-        Nodes.toggleStyleClass(indicator, "connecting", shown == Icon.STARTING || shown == Icon.REFRESH);
+    private void showState(Icon state, String text, Object... arguments) {
+        icon.show(state);
+        Nodes.toggleStyleClass(indicator, "live", state == Icon.LIVE);
+        Nodes.toggleStyleClass(indicator, "stale", state == Icon.STALE);
+        Nodes.toggleStyleClass(indicator, "connecting", state == Icon.STARTING || state == Icon.REFRESH);
         Nodes.toggleStyleClass(indicator, "outage", false);
         stateLabel.setText(context.texts().get(text, arguments));
-        isLive.set(shown == Icon.LIVE);
+        isLive.set(state == Icon.LIVE);
     }
 
     /** A cluster's notice banner. It is reused for later notices, so that its buttons keep their place and focus. */

@@ -203,6 +203,23 @@ class EverydayTasksTest extends EditorWindow {
     }
 
     @Test
+    void restoresThePreviousValueWithTwoClicksButNotWithEnter() {
+        put("/app/host", "db");
+        put("/app/host", "null");
+        connect();
+        openInTree("/app", "host");
+
+        driver.click("#key-history");
+        driver.expect("the versions", () -> driver.hasFocus("#history-versions"));
+        driver.press(KeyCode.ENTER);
+        assertStored(Map.of("/app/host", "null"));
+        driver.click("#history-previous");
+
+        assertStored(Map.of("/app/host", "db"));
+        assertShown("/app/host", "db");
+    }
+
+    @Test
     void deletesSeveralRowsAndUndoesThat() {
         Map<String, String> jobs = Map.of("/jobs/a", "1", "/jobs/b", "2", "/jobs/c", "3");
         jobs.forEach(this::put);

@@ -63,7 +63,9 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
     private final ValuePane value;
     private final ComparisonView comparison;
     private final Label leaseNote = message("");
+    private final Node restorePrevious = addButton(ui.text("previous"), this::restorePrevious);
     private boolean showsNewestTime;
+    private boolean needsConsent;
 
     /**
      * Starts reading the versions.
@@ -88,6 +90,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         summaries = new ChangeSummaries<>(source, Duration.ZERO, page.context().background(), ui.texts());
         scope().add(summaries::close);
         addStyleClass("history-dialog");
+        restorePrevious.setId("history-previous");
         this.access = access;
         this.onRestored = onRestored;
         keysToRestore.set(List.of(key));
@@ -276,13 +279,29 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         boolean keepsLease = isRestorable
                 && !latestChange().isDelete()
                 && latestChange().node().lease() == selectedLease();
-        boolean needsConsent =
-                !keepsLease && lease.filter(RestoredLease::needsConsent).isPresent();
+        needsConsent = !keepsLease && lease.filter(RestoredLease::needsConsent).isPresent();
         leaseNote.setText(lease.map(this::leaseText).orElse(""));
         Nodes.show(leaseNote, !leaseNote.getText().isEmpty());
         setDestructive(needsConsent);
         action().setText(ui.text(needsConsent ? "anyway" : "action"));
         action().setDisable(lease.isEmpty());
+        Nodes.show(restorePrevious, showsLastOverwrite());
+    }
+
+    /** Whether only the newest version is selected, and has replaced a value that is listed. */
+    private boolean showsLastOverwrite() {
+        if (changes.getItems().size() < 2 || !selectedVersions().equals(List.of(latestChange()))) {
+            return false;
+        }
+        return !latestChange().isDelete() && !latestChange().isCreate();
+    }
+
+    /** Only selects the version if its lease is still to be checked, or needs consent. */
+    private void restorePrevious() {
+        changes.getSelectionModel().clearAndSelect(1);
+        if (!needsConsent) {
+            action().fire();
+        }
     }
 
     /** A key that exists gets only its old value, and keeps the lease that it has now. */

@@ -69,22 +69,25 @@ public record Response(Endpoint endpoint, int status, HttpHeaders headers, BodyS
         return JsonBody.read(body, limits.maxReplyBytes(), received, reader);
     }
 
-    /** The body as text, at most its first MiB. A body that the server has compressed with gzip is decompressed. */
+    /** The body as text, at most its first MiB. */
     public String text() throws IOException {
+        return text(body);
+    }
+
+    private static String text(InputStream in) throws IOException {
+        return new String(in.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8).strip();
+    }
+
+    /** Reads the body as text, whatever the status. A body that the server has compressed with gzip is decompressed. */
+    public RawReply raw() throws IOException {
         byte[] bytes = body.readNBytes(MAX_TEXT_BYTES);
         boolean isGzip = headers.firstValue("Content-Encoding").orElse("").equalsIgnoreCase("gzip");
         // The response to a HEAD request names the encoding too.
-        if (isGzip && bytes.length > 0) {
-            try (InputStream decompressed = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
-                bytes = decompressed.readNBytes(MAX_TEXT_BYTES);
-            }
+        boolean isCompressed = isGzip && bytes.length > 0;
+        InputStream received = new ByteArrayInputStream(bytes);
+        try (InputStream decoded = isCompressed ? new GZIPInputStream(received) : received) {
+            return new RawReply(endpoint, status, text(decoded));
         }
-        return new String(bytes, StandardCharsets.UTF_8).strip();
-    }
-
-    /** Reads the body as text, whatever the status. */
-    public RawReply raw() throws IOException {
-        return new RawReply(endpoint, status, text());
     }
 
     /** Parses the body as an etcd API error; absent if it is not JSON. */

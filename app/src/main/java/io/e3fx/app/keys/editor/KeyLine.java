@@ -57,6 +57,8 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
     private final Subscriptions subscriptions = new Subscriptions();
     private Optional<TreePath> shownPath = Optional.empty();
     private Optional<KeyNode> shownNode = Optional.empty();
+    private boolean isOtherKey;
+    private boolean hasTtlFailed;
 
     /**
      * Creates the line for the key that {@code model} is showing.
@@ -147,12 +149,17 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
         subscriptions.watch(countdown.readingProperty(), reading -> ttl.setText(reading.text()));
         subscriptions.add(() -> countdown.setVisible(false));
         subscriptions.watch(Nodes.onScreen(ttl), countdown::setVisible);
-        // The bar may have been closed while the change was pending.
         subscriptions.watch(ttlModel.stateProperty(), state -> {
-            if (state instanceof TtlViewModel.State.Failed && ttl.isManaged()) {
-                ttl.setSelected(true);
-            }
-        });
+ hasTtlFailed = state instanceof TtlViewModel.State.Failed;
+ revealTtlFailure();
+});
+    }
+
+    /** The bar may have been closed while the change was pending. */
+    private void revealTtlFailure() {
+        if (hasTtlFailed && ttl.isManaged()) {
+            ttl.setSelected(true);
+        }
     }
 
     private void dismissTtlBar() {
@@ -177,6 +184,7 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
         EditState state = model.stateProperty().get();
         if (!state.path().equals(shownPath)) {
             shownPath = state.path();
+            isOtherKey = true;
             ttl.setSelected(false);
         }
         if (loading.defers(state)) {
@@ -201,6 +209,10 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
         details.setManaged(isKey);
         boolean expires = node.filter(KeyNode::expires).isPresent();
         showTtl(node.isPresent() && !model.isPast() && (expires || !isSnapshot));
+        if (isOtherKey) {
+            isOtherKey = false;
+            revealTtlFailure();
+        }
         showValueParts(isKey && showsValue.get());
         row.setOptional(optionalParts(expires, showDraft(state)));
     }

@@ -1,5 +1,9 @@
 package io.e3fx.app.keys.editor;
 
+import io.e3fx.client.tree.TreePath;
+import java.util.Objects;
+import java.util.HashMap;
+import java.util.Map;
 import io.e3fx.app.session.changes.ChangeIntent;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.ui.Background;
@@ -49,6 +53,10 @@ public final class TtlViewModel {
     private final Runnable reload;
     private final Confirmation confirmation;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Idle());
+
+    /** The failures that arrived while another key was shown. */
+    private final Map<TreePath, State> unseen = new HashMap<>();
+
     private Optional<KeyNode> shown = Optional.empty();
     private Optional<Instant> expiration = Optional.empty();
 
@@ -71,14 +79,13 @@ public final class TtlViewModel {
     }
 
     void show(KeyNode node) {
-        boolean isOther =
-                shown.filter(before -> before.path().equals(node.path())).isEmpty();
+        boolean isOther = !isShown(node.path());
         if (!shown.equals(Optional.of(node)) && !isTtlStillValid(node)) {
             expiration = node.expiration();
         }
         shown = Optional.of(node);
         if (isOther) {
-            state.set(new State.Idle());
+            state.set(Objects.requireNonNullElse(unseen.remove(node.path()), new State.Idle()));
         }
     }
 
@@ -134,20 +141,22 @@ public final class TtlViewModel {
     }
 
     private void send(KeyNode node, Write write) {
-        confirmation.ask(node, write, () -> sendConfirmed(write));
+        confirmation.ask(node, write, () -> sendConfirmed(node.path(), write));
     }
 
-    private void sendConfirmed(Write write) {
+    private void sendConfirmed(TreePath path, Write write) {
         if (state.get() instanceof State.Waiting) {
             return;
         }
-        state.set(new State.Waiting());
+        if (isShown(path)) {
+            state.set(new State.Waiting());
+        }
         ChangeKind kind = write.ttl() instanceof Ttl.NoExpiry ? ChangeKind.REMOVE_TTL : ChangeKind.SET_TTL;
         background.change(
                 ChangeIntent.ofKey(kind, access.locate(write.key())).from(Sent::outcome),
                 () -> write(write),
-                sent -> finish(sent.next()),
-                failure -> finish(new State.Failed(WriteOutcome.of(failure), Optional.empty())));
+                sent -> finish(path, sent.next()),
+                failure -> finish(path, new State.Failed(WriteOutcome.of(failure), Optional.empty())));
     }
 
     /** Clears the error of a change that an outage has prevented. An unknown outcome stays. */
@@ -157,11 +166,21 @@ public final class TtlViewModel {
         }
     }
 
-    private void finish(State result) {
+    private void finish(TreePath path, State result) {
+        if (!isShown(path)) {
+            if (result instanceof State.Failed) {
+                unseen.put(path, result);
+            }
+            return;
+        }
         state.set(result);
         if (result instanceof State.Failed) {
             reload.run();
         }
+    }
+
+    private boolean isShown(TreePath path) {
+        return shown.filter(node -> node.path().equals(path)).isPresent();
     }
 
     private record Sent(WriteOutcome outcome, State next) {}

@@ -102,11 +102,11 @@ final class ProblemBar extends HBox implements AutoCloseable {
                             EncryptedValue.of(content.bytes()).orElseThrow().keyName()));
         } else if (now.display().isText() && now.check().orElse(null) instanceof FormatCheck.Invalid error) {
             invalid(now, error);
-        } else if (needsRemark(now.display())) {
-            showMessage(Tone.INFO, texts.get("display.remark." + now.display()));
         } else if (lostBytes.isPresent()) {
             showMessage(
                     Tone.WARNING, texts.get("editor.replaced", lostBytes.get().replacementCount()));
+        } else if (needsRemark(now.display())) {
+            showMessage(Tone.INFO, texts.get("display.remark." + now.display()));
         } else {
             checked(now, now.check());
         }

@@ -208,6 +208,10 @@ final class ValueViewModel implements AutoCloseable {
 
     private void present(EncodedText next, boolean isSameKey) {
         ByteKind kind = decryption.kind(next.kind());
+        if (views.selected(key, kind, mayType).isPresent() && isSecret(next.bytes())) {
+            // The view was selected for a draft that was no Secret.
+            views.forget(key);
+        }
         Optional<KeyViews.View> selected = views.selected(key, kind, mayType);
         Display natural = selected.map(KeyViews.View::display).orElse(Display.of(kind, mayType));
         ValueState now = state.get().withFailure(Optional.empty()).withCheck(Optional.empty());
@@ -259,6 +263,10 @@ final class ValueViewModel implements AutoCloseable {
                         selected.map(KeyViews.View::charset).orElse(state.get().charset());
                 state.set(state.get().withDisplay(natural, charset));
                 blank();
+            }
+            if (natural.isReformatted()) {
+                // The format of a large value is not detected yet.
+                state.set(state.get().withFacts(new Facts(selected.orElseThrow().format(), false, kind, Display.AS_IS)));
             }
             showNaturally(natural);
         }
@@ -346,8 +354,12 @@ final class ValueViewModel implements AutoCloseable {
         convert(Display.DECODED, charset);
     }
 
+    private static boolean isSecret(Bytes bytes) {
+        return KubernetesObject.of(bytes).filter(KubernetesObject::isSecret).isPresent();
+    }
+
     private void remember(Display wanted, Charset charset) {
-        if (KubernetesObject.of(value.get()).filter(KubernetesObject::isSecret).isPresent()) {
+        if (isSecret(value.get())) {
             // A Secret is masked again each time it is shown.
             views.forget(key);
             return;

@@ -109,6 +109,20 @@ class TtlViewModelTest {
         assertThat(keys.node("/k").flatMap(KeyNode::ttl)).isEmpty();
     }
 
+    @Test
+    void lateFailureIsShownWithItsOwnKey() {
+        KeyNode leased = show("/k", new Ttl.Seconds(60));
+        model.remove();
+        keys.put("/k", "theirs");
+        show("/other", Ttl.NONE);
+
+        unconfirmed.getFirst().run();
+
+        assertThat(model.stateProperty().get()).isEqualTo(new State.Idle());
+        model.show(leased);
+        assertThat(model.stateProperty().get()).isInstanceOf(State.Failed.class);
+    }
+
     @ParameterizedTest
     @EnumSource
     void missingKeyIsConflictAndOnlyV2AddsNotFoundMessage(ApiVersion api) {

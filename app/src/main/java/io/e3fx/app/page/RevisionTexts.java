@@ -12,9 +12,10 @@ public final class RevisionTexts {
 
     private RevisionTexts() {}
 
-    public static String describe(long revision, RevisionChanges changes, Texts texts) {
+    /** Describes the changes that were looked for at and below {@code top}. */
+    public static String describe(long revision, TreePath top, RevisionChanges changes, Texts texts) {
         return switch (changes) {
-            case RevisionChanges.Found found -> found(revision, found, texts);
+            case RevisionChanges.Found found -> found(revision, top, found, texts);
             case RevisionChanges.Compacted _ -> texts.get("changedAt.compacted", revision);
             case RevisionChanges.Future(long newest) -> texts.get("travel.future", revision, newest);
             case RevisionChanges.Distant(long later) -> texts.get("changedAt.distant", revision, later);
@@ -24,8 +25,11 @@ public final class RevisionTexts {
         };
     }
 
-    private static String found(long revision, RevisionChanges.Found found, Texts texts) {
+    private static String found(long revision, TreePath top, RevisionChanges.Found found, Texts texts) {
         List<Group> groups = found.groups();
+        if (groups.isEmpty() && found.isConfirmed() && !top.isRoot()) {
+            return texts.get("changedAt.noneIn", revision, top.toString());
+        }
         if (groups.isEmpty()) {
             return texts.get(found.isConfirmed() ? "changedAt.none" : "changedAt.unconfirmed", revision);
         }

@@ -150,9 +150,9 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
         subscriptions.add(() -> countdown.setVisible(false));
         subscriptions.watch(Nodes.onScreen(ttl), countdown::setVisible);
         subscriptions.watch(ttlModel.stateProperty(), state -> {
- hasTtlFailed = state instanceof TtlViewModel.State.Failed;
- revealTtlFailure();
-});
+            hasTtlFailed = state instanceof TtlViewModel.State.Failed;
+            revealTtlFailure();
+        });
     }
 
     /** The bar may have been closed while the change was pending. */

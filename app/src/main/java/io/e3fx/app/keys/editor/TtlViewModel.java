@@ -1,9 +1,5 @@
 package io.e3fx.app.keys.editor;
 
-import io.e3fx.client.tree.TreePath;
-import java.util.Objects;
-import java.util.HashMap;
-import java.util.Map;
 import io.e3fx.app.session.changes.ChangeIntent;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.ui.Background;
@@ -13,11 +9,15 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.tree.TtlRequests;
 import io.e3fx.keyspace.tree.TtlRun.Notice;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;

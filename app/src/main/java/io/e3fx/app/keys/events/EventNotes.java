@@ -81,10 +81,12 @@ record EventNotes(Page page) {
         }
         if (changes instanceof RevisionChanges.Found found && listed > 0) {
             if (found.count() > listed) {
-                return texts.join(RevisionTexts.describe(revision, found, texts), page.text("events.listed", listed));
+                return texts.join(
+                        RevisionTexts.describe(revision, page.cluster().keys().top(), found, texts),
+                        page.text("events.listed", listed));
             }
             return found.isConfirmed() ? "" : page.text("past.unconfirmed");
         }
-        return RevisionTexts.describe(revision, changes, texts);
+        return RevisionTexts.describe(revision, page.cluster().keys().top(), changes, texts);
     }
 }

@@ -82,8 +82,11 @@ final class ShownRevisionChanges {
         if (revision == 0) {
             return "";
         }
-        return changes.map(known ->
-                        RevisionTexts.describe(revision, known, page.context().texts()))
+        return changes.map(known -> RevisionTexts.describe(
+                        revision,
+                        page.cluster().keys().top(),
+                        known,
+                        page.context().texts()))
                 .orElseGet(() -> page.text("changedAt.show", revision));
     }
 

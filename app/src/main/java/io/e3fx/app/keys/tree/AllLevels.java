@@ -1,7 +1,9 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.Scan;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyAccess;
@@ -32,7 +34,12 @@ record AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix) {
         Pages pages = new Pages(listing);
         listing.begin();
         try {
-            var _ = access.walk(new Walk(List.of(directory), mode, false), pages);
+            Scan.Coverage coverage = access.walk(new Walk(List.of(directory), mode, false), pages);
+            // v3 lists what the user may read. v2 cannot find the readable keys below a denied directory.
+            if (mode == Walk.Mode.BELOW && !coverage.unreadable().isEmpty()) {
+                throw new RejectedException(
+                        EtcdError.of(EtcdException.Reason.PERMISSION_DENIED, 403, "permission denied"));
+            }
         } catch (EtcdException failure) {
             if (!failure.is(EtcdException.Reason.NOT_FOUND)) {
                 throw failure;

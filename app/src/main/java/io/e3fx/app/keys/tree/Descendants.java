@@ -44,6 +44,8 @@ final class Descendants {
     private Optional<TreeRow> problem = Optional.empty();
 
     private Instant nextOverdueRead = Instant.MIN;
+    private boolean isOnScreen = true;
+    private boolean isReloadDue;
 
     /**
      * Creates an instance without a directory.
@@ -109,11 +111,24 @@ final class Descendants {
         onChanged.accept(before);
     }
 
-    /** Lists the directory again. The rows stay until the new ones have arrived. */
+    /** Lists the directory again, once its table is on screen. The rows stay until the new ones have arrived. */
     void reload() {
-        if (levels.isPresent()) {
+        if (levels.isEmpty()) {
+            return;
+        }
+        if (isOnScreen) {
             load();
-            onChanged.accept(rows());
+        } else {
+            loads.cancelAll();
+            isReloadDue = true;
+        }
+        onChanged.accept(rows());
+    }
+
+    void setOnScreen(boolean isShown) {
+        isOnScreen = isShown;
+        if (isShown && isReloadDue) {
+            load();
         }
     }
 
@@ -131,6 +146,7 @@ final class Descendants {
     }
 
     private void load() {
+        isReloadDue = false;
         loads.cancelAll();
         overdueReads.cancel();
         missed.clear();

@@ -305,6 +305,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
 
     /** Brings the rows and the status up to date with the tree. Values are read only if the table is on screen. */
     public void update(boolean isOnScreen) {
+        keys.descendants().setOnScreen(isOnScreen);
         Children children = listed();
         boolean isComplete = listing().filter(KeyTree.Directory::isComplete).isPresent();
         boolean mayBeQueue = isComplete && !keys.isNarrowed() && !hasAllLevels();

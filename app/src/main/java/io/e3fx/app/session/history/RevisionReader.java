@@ -21,8 +21,8 @@ final class RevisionReader {
     private static final int MAX_EVENTS = 1_000;
     private static final long MAX_VALUE_BYTES = 8L << 20;
 
-    /** etcd sends a watch the events of this many revisions at once. */
-    private static final long BATCH_REVISIONS = 1_000;
+    /** How far apart the later revisions are whose keys are counted. */
+    private static final long SAMPLE_REVISIONS = 1_000;
 
     private final EtcdRevisions store;
     private final TreePath top;
@@ -70,14 +70,15 @@ final class RevisionReader {
         if (isBulk(added)) {
             return Optional.of(new RevisionChanges.Bulk(added));
         }
-        // The watch also receives the previous revision, and a batch of later ones.
+        // The watch also receives the previous revision, and etcd scans all later ones.
         OptionalLong earlier = countIfKept(revision - 2);
         if (earlier.isPresent() && isBulk(keys - earlier.getAsLong())) {
             return Optional.of(new RevisionChanges.NearBulk());
         }
-        long batchEnd = Math.min(revision + BATCH_REVISIONS, newest);
-        if (isBulk(count(batchEnd) - keys)) {
-            return Optional.of(new RevisionChanges.NearBulk());
+        for (long from = revision; from < newest; from += SAMPLE_REVISIONS) {
+            if (isBulk(count(Math.min(from + SAMPLE_REVISIONS, newest)) - keys)) {
+                return Optional.of(new RevisionChanges.NearBulk());
+            }
         }
         return Optional.empty();
     }

@@ -266,7 +266,8 @@ final class ValueViewModel implements AutoCloseable {
             }
             if (natural.isReformatted()) {
                 // The format of a large value is not detected yet.
-                state.set(state.get().withFacts(new Facts(selected.orElseThrow().format(), false, kind, Display.AS_IS)));
+                state.set(
+                        state.get().withFacts(new Facts(selected.orElseThrow().format(), false, kind, Display.AS_IS)));
             }
             showNaturally(natural);
         }

@@ -232,6 +232,38 @@ class AllLevelsTest {
         assertThat(names()).containsExactly("a/k");
     }
 
+    @Test
+    void hiddenTableIsListedAgainOnlyWhenItIsShown() {
+        keys.put("/d/a/old", "1");
+        open();
+        table.update(false);
+        keys.put("/d/a/unwatched", "1");
+
+        tree.reloadAll();
+        runAll(work);
+        runAll(results);
+
+        assertThat(table.listed().size()).isOne();
+        assertThat(names()).containsExactly("a/old", "a/unwatched");
+    }
+
+    @Test
+    void deniedV2DirectoryIsNotShownAsEmpty() {
+        keys.use(ApiVersion.V2);
+        keys.put("/d/a/k", "1");
+        keys.cluster().http("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"root\"}");
+        keys.cluster()
+                .http(
+                        "PUT",
+                        "/v2/auth/roles/guest",
+                        "{\"role\":\"guest\",\"permissions\":{\"kv\":{\"read\":[\"/\",\"/d\"]}}}");
+        keys.cluster().http("PUT", "/v2/auth/enable", "");
+
+        open();
+
+        assertThat(table.loadStatus()).containsInstanceOf(TreeRow.Unreadable.class);
+    }
+
     private void open() {
         tree = new KeyTreeViewModel(TreePath.ROOT, keys.hiddenPrefix(), keys, background, Object::toString);
         table = new DirectoryTableViewModel(

@@ -3,11 +3,15 @@ package io.e3fx.app.session.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.session.history.RevisionChanges.Effort;
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v3.V3Client;
+import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
+import java.util.HashMap;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -15,28 +19,29 @@ class RevisionReaderTest {
     @AutoClose
     private final TestKit kit = new TestKit();
 
-    private final TestCluster cluster = kit.cluster();
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private final TestCluster cluster = keys.cluster();
 
     @AutoClose
     private final V3Client client = new V3Client(cluster.endpoints(), kit.options());
 
     @Test
     void readsABulkDeleteAndItsNeighboursOnlyOnRequest() throws Exception {
-        int keys = PastRevisions.MAX_COUNT_DIFFERENCE + 2;
-        for (int i = 0; i < keys; i++) {
+        int count = PastRevisions.MAX_COUNT_DIFFERENCE + 2;
+        for (int i = 0; i < count; i++) {
             cluster.put("/jobs/" + i, "");
         }
         cluster.deletePrefix("/jobs/");
         long deleted = cluster.revision();
         cluster.put("/after", "");
 
-        assertThat(read(deleted, Effort.CHEAP)).isEqualTo(new RevisionChanges.Bulk(-keys));
+        assertThat(read(deleted, Effort.CHEAP)).isEqualTo(new RevisionChanges.Bulk(-count));
         assertThat(read(deleted - 1, Effort.CHEAP)).isEqualTo(new RevisionChanges.NearBulk());
         assertThat(read(deleted + 1, Effort.CHEAP)).isEqualTo(new RevisionChanges.NearBulk());
         assertThat(cluster.traffic().takeRequests()).noneMatch(SentRequest.named("Watch"));
 
         assertThat(read(deleted, Effort.ANY)).isInstanceOfSatisfying(RevisionChanges.Found.class, found -> {
-            assertThat(found.count()).isEqualTo(keys);
+            assertThat(found.count()).isEqualTo(count);
             assertThat(found.first()).hasSize(1_000);
             assertThat(found.groups())
                     .singleElement()
@@ -56,6 +61,21 @@ class RevisionReaderTest {
         cluster.compact(3);
         assertThat(read(3, Effort.ANY)).isEqualTo(new RevisionChanges.Compacted());
         assertThat(count(4)).isOne();
+    }
+
+    @Test
+    void noticesABulkChangeLongAfterTheRevision() throws Exception {
+        long wanted = cluster.revision() + 1;
+        Map<String, String> jobs = new HashMap<>();
+        for (int i = 0; i < 1_500; i++) {
+            cluster.put("/counter", "");
+        }
+        for (int i = 0; i <= PastRevisions.MAX_COUNT_DIFFERENCE; i++) {
+            jobs.put("/jobs/" + i, "");
+        }
+        keys.putAll(jobs);
+
+        assertThat(read(wanted, Effort.CHEAP)).isEqualTo(new RevisionChanges.NearBulk());
     }
 
     private long count(long revision) throws Exception {

@@ -16,10 +16,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import javafx.scene.AccessibleAction;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuBar;
+import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
 
@@ -68,7 +69,8 @@ final class ManualPage {
         driver.await(
                 label,
                 () -> driver.robot()
-                        .lookup((Node node) -> node instanceof Button button
+                        .lookup((Node node) -> node instanceof ButtonBase button
+                                && !(button instanceof MenuButton)
                                 && label.equals(button.getText())
                                 && Driver.isShown(button)
                                 && !button.isDisabled())

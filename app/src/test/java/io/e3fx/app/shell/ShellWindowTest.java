@@ -196,6 +196,8 @@ class ShellWindowTest extends KitWindow {
         driver.reveal("/app/a");
         driver.choose(AppCommand.HISTORY);
         driver.expect("the reason", () -> driver.count("#dialog-denial") == 1 && !driver.isUsable("#dialog-action"));
+        driver.expect("the versions", () -> driver.hasFocus("#history-versions"));
+        assertThat(driver.isUsable("#history-previous")).isFalse();
         driver.click("#dialog-cancel");
 
         driver.choose(AppCommand.PALETTE);

@@ -128,6 +128,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         changes.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
         scope().watch(page.cluster().statusProperty(), _ -> updateTimes());
         selectedVersions().subscribe(this::showSelected);
+        action().visibleProperty().subscribe((_, _) -> offerPrevious());
         showSelected();
         read();
     }
@@ -285,7 +286,12 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         setDestructive(needsConsent);
         action().setText(ui.text(needsConsent ? "anyway" : "action"));
         action().setDisable(lease.isEmpty());
-        Nodes.show(restorePrevious, showsLastOverwrite());
+        offerPrevious();
+    }
+
+    /** The action is hidden while the user may not restore the key. */
+    private void offerPrevious() {
+        Nodes.show(restorePrevious, action().isVisible() && showsLastOverwrite());
     }
 
     /** Whether only the newest version is selected, and has replaced a value that is listed. */

@@ -103,8 +103,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
         } else if (now.display().isText() && now.check().orElse(null) instanceof FormatCheck.Invalid error) {
             invalid(now, error);
         } else if (lostBytes.isPresent()) {
-            showMessage(
-                    Tone.WARNING, texts.get("editor.replaced", lostBytes.get().replacementCount()));
+            display(Tone.WARNING, describe(lostBytes.get()));
         } else if (needsRemark(now.display())) {
             showMessage(Tone.INFO, texts.get("display.remark." + now.display()));
         } else {
@@ -189,11 +188,20 @@ final class ProblemBar extends HBox implements AutoCloseable {
         };
     }
 
+    private String describe(ValueWarning.LostBytes lost) {
+        return texts.get("editor.replaced", lost.replacementCount());
+    }
+
     private String formatName(ValueState now) {
         return texts.get("format." + now.format());
     }
 
+    /** No message hides the warning about replacement characters, which may be the cause of a syntax error. */
     private void showMessage(Tone tone, String text) {
+        display(tone, lostBytes.map(lost -> text + "\n" + describe(lost)).orElse(text));
+    }
+
+    private void display(Tone tone, String text) {
         tone.applyTo(this);
         picture.show(tone.icon());
         message.setText(text);

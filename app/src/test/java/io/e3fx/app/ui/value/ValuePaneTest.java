@@ -86,6 +86,15 @@ class ValuePaneTest {
     }
 
     @Test
+    void warnsOfReplacementCharactersBesideSyntaxError(FxRobot robot) {
+        show(robot, "{\"a\": \"\uFFFD\"}", false);
+        assertThat(text(robot, ".problem-sentence")).containsOnlyOnce("U+FFFD");
+
+        show(robot, "{\"a\": \"\uFFFD\",}", false);
+        assertThat(text(robot, ".problem-sentence")).contains("Invalid JSON", "U+FFFD");
+    }
+
+    @Test
     void findStepsThroughMatchesAndEscapeClosesIt(FxRobot robot) {
         show(robot, JSON, false);
         robot.interact(pane.finder()::find);

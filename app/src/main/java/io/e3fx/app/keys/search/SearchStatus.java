@@ -44,7 +44,7 @@ final class SearchStatus extends VBox {
 
         model.resultsProperty().subscribe(now -> {
             long encrypted = model.encryptedValues();
-            status.setText(text(now)
+            status.setText(text(now.state(), now)
                     + (encrypted > 0 ? " " + page.text("search.encrypted", encrypted) : "")
                     + (now.isOutdated() ? " " + page.text("search.outdated") : ""));
 
@@ -141,13 +141,27 @@ final class SearchStatus extends VBox {
         return keyCount == 0 ? directories : page.text("search.both", keys, directories);
     }
 
-    private String text(Results now) {
+    /** Says why the listed names may not be all that match; empty if they are, or are still being searched. */
+    private String whyIncomplete(State names, Results now) {
+        return switch (names) {
+            case State.None _, State.Bookmarks _, State.Waiting _, State.InvalidPattern _, State.Running _ -> "";
+            case State.Ended(End.Done(int denied)) when denied == 0 -> "";
+            case State.Stopped _, State.Failed _, State.Ended _ -> text(names, now);
+        };
+    }
+
+    private String text(State state, Results now) {
         int count = now.hits().size();
         String partial = count == 0 ? "" : " " + page.text("search.partial", count);
-        return switch (now.state()) {
+        return switch (state) {
             case State.None _ -> "";
             case State.Bookmarks _ -> page.text("search.bookmarked", count);
-            case State.Waiting _ -> page.text(count == 0 ? "search.waiting" : "search.waiting.names");
+            case State.Waiting(State names) ->
+                page.context()
+                        .texts()
+                        .join(
+                                whyIncomplete(names, now),
+                                page.text(count == 0 ? "search.waiting" : "search.waiting.names"));
             case State.InvalidPattern(String message) -> page.text("search.wrong", message);
             case State.Running _ -> page.text("search.running", now.scannedKeys()) + partial;
             case State.Stopped _ -> page.text("search.stopped") + partial;

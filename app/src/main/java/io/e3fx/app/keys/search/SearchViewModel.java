@@ -36,8 +36,12 @@ final class SearchViewModel implements AutoCloseable {
 
         record Bookmarks() implements State {}
 
-        /** The search must read values, which the user has not requested yet. Meanwhile, matching names are listed. */
-        record Waiting() implements State {}
+        /**
+         * The search must read values, which the user has not requested yet. Meanwhile, matching names are listed.
+         *
+         * @param names the state of the search of those names
+         */
+        record Waiting(State names) implements State {}
 
         /** The regular expression is invalid. The message comes from its parser. */
         record InvalidPattern(String message) implements State {}
@@ -221,7 +225,7 @@ final class SearchViewModel implements AutoCloseable {
         SearchInput byName = input.inNames();
         Query query = byName.query(separator, openedRevision);
         if (input.place() == Query.Place.VALUES || query.wantsValues()) {
-            show(new State.Waiting());
+            show(new State.Waiting(new State.None()));
             return;
         }
         repeat = () -> search(input, Trigger.TYPING);
@@ -391,7 +395,7 @@ final class SearchViewModel implements AutoCloseable {
                         : hit)
                 .toList();
         results.set(new Results(
-                areValuesPending ? new State.Waiting() : state,
+                areValuesPending ? new State.Waiting(state) : state,
                 hits,
                 search.map(Search::scannedKeys).orElse(0L),
                 search.filter(Search::isByPrefix).isPresent(),

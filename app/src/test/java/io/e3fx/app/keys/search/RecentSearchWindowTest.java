@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuItem;
@@ -159,6 +160,21 @@ class RecentSearchWindowTest extends KitWindow {
         assertThat(driver.isUsable("#search-replace")).isFalse();
         driver.press(KeyCode.DOWN);
         driver.expect("the key", () -> driver.value().equals("host=DB1"));
+    }
+
+    @Test
+    void saysThatTheNamesAreIncompleteWhileNamesAndValuesIsKept() {
+        IntStream.range(0, 2 * Search.FIRST_KEYS).forEach(index -> put("/many/" + index, ""));
+        driver.choose(SearchTool.OPEN);
+        type("db1");
+        driver.click("#search-values");
+        driver.click("#search-close");
+
+        driver.choose(AppCommand.GO_TO);
+        type("/many/");
+
+        driver.expect("the names", () -> driver.showsPartly("Values are not searched yet."));
+        assertThat(driver.showsPartly("keys with this path.")).isTrue();
     }
 
     @Test

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.control.Button;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 
@@ -77,12 +78,9 @@ public final class EventsTool implements Tool {
         // during a burst of changes.
         cluster.onWatchUpdates(updates -> context.background().mailbox().post(() -> model.accept(updates)));
         Controls ui = page.controls(ID);
-        view = new EventsView(
-                page,
-                model,
-                watchButton(ui),
-                ui.toggle("pause", model.pausedProperty()),
-                ui.button("selected", Icon.KEY, this::followSelected));
+        Button follow = ui.button("selected", Icon.KEY, this::followSelected);
+        follow.setTooltip(new Tooltip(follow.getText()));
+        view = new EventsView(page, model, watchButton(ui), ui.toggle("pause", model.pausedProperty()), follow);
         watched = new WatchedKeysViewModel(
                 marked, this::isFromThisApp, WatchedKeysViewModel.PAUSE, context.background(), context.clock());
         var source =

@@ -27,8 +27,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.SplitPane;
@@ -43,6 +44,7 @@ import javafx.scene.layout.StackPane;
 final class EventsView extends BorderPane {
 
     private static final double MIN_DIFF_WIDTH = 300;
+    private static final double MIN_WIDTH_FOR_LABELS = 800;
     private static final double TABLE_SHARE = 0.62;
 
     private final Page page;
@@ -61,7 +63,7 @@ final class EventsView extends BorderPane {
     private final Button searchFurther = Nodes.unshrinkable(new Button());
 
     /** Creates the view, with the given buttons in its toolbar. */
-    EventsView(Page page, EventsViewModel model, Node... buttons) {
+    EventsView(Page page, EventsViewModel model, ButtonBase... buttons) {
         this.page = page;
         ui = page.controls("events");
         texts = ui.texts();
@@ -103,6 +105,7 @@ final class EventsView extends BorderPane {
         HBox bar =
                 new WrappingRow("tool-head", filter, scopeLabel, Nodes.spacer(), past, ui.id("further", searchFurther));
         bar.getChildren().addAll(buttons);
+        widthProperty().subscribe(width -> abbreviate(List.of(buttons), width.doubleValue() < MIN_WIDTH_FOR_LABELS));
         setTop(bar);
         comparison.setMinSize(0, 0);
         StackPane diff = new StackPane(comparison, hint);
@@ -128,6 +131,14 @@ final class EventsView extends BorderPane {
 
     Table<ObservedEvent> table() {
         return table;
+    }
+
+    /** In a narrow pane, a button that has an icon omits its label, so that the header stays on one line. */
+    private static void abbreviate(List<ButtonBase> buttons, boolean isNarrow) {
+        for (ButtonBase button : buttons) {
+            boolean omitsLabel = isNarrow && button.getGraphic() != null;
+            button.setContentDisplay(omitsLabel ? ContentDisplay.GRAPHIC_ONLY : ContentDisplay.LEFT);
+        }
     }
 
     private void focusRows() {

@@ -48,6 +48,27 @@ class EventFilterWindowTest extends KitWindow {
     }
 
     @Test
+    void headerIsOneLineAtHalfTheScreensWidth() {
+        put("/a", "1");
+        connect();
+        driver.open("events");
+        double oneLine = headerHeight();
+
+        driver.robot().interact(() -> wiring.window().window().setWidth(683));
+        driver.advance(Duration.ofSeconds(1));
+
+        assertThat(headerHeight()).isEqualTo(oneLine);
+    }
+
+    private double headerHeight() {
+        return FxExtension.onFx(() -> driver.usable("#events-filter")
+                .orElseThrow()
+                .getParent()
+                .getLayoutBounds()
+                .getHeight());
+    }
+
+    @Test
     void menuOpensByKeyboardAndKeepsItsEventWhileNewOnesArrive() {
         put("/a/x", "1");
         put("/a/y", "1");

@@ -51,7 +51,13 @@ class ImportReaderTest {
                 arguments(YAML, "check: |\n  curl -f x\ntools:\n  curl: 8\n"),
                 arguments(ENV, "# db\r\nHOST=db\r\n\r\nPORT = 1\r\nURL=http://a/?b=c#d"),
                 arguments(ENV, "export HOST=\"a b\" # first\nDIR=C:\\new"),
+                arguments(YAML, "tokens:\n  alice: a\n  YQ==: b\n"),
+                arguments(YAML, "  # a=b\n  tasks:\n    install curl and jq: a\n  env:\n  - A=1\n"),
                 arguments(ENV, "NOTE=Error: try again"),
+                arguments(ENV, "export ETCDCTL_API=3 # for etcdctl only"),
+                arguments(COMMANDS, "ETCDCTL_API=3 \\\r\n  etcdctl \\\r\n  put a 1\r\n"),
+                arguments(COMMANDS, "P=/a\nETCDCTL_USER='a:b' etcdctl put $P 1\n"),
+                arguments(COMMANDS, "etcdctl put a 'b:\n  c: 1'\n"),
                 arguments(ENV, "DIR=C:\\users"),
                 arguments(PROPERTIES, "log.level=info\n"),
                 arguments(PROPERTIES, "! db\nlog.level = info # all\ndb/hosts=a,\\\n  b\n"),
@@ -88,6 +94,7 @@ class ImportReaderTest {
                 arguments("Run:\n  put a 1", "1 | Commands: a = 1 | YAML: Run = put a 1"),
                 arguments("Run:\n  etcdctl put a $X", "1 | YAML: Run = etcdctl put a $X | Commands: no key"),
                 arguments("a:\n  b: |-\n    etcdctl put c d\n", "2 | YAML: a/b = etcdctl put c d | Commands: c = d"),
+                arguments("K=1 etcdctl get a", "1 | .env: K = 1 etcdctl get a | Commands: no key"),
                 arguments("K=1 etcdctl put a 1", "1 | Commands: a = 1 | .env: K = 1 etcdctl put a 1"));
     }
 
@@ -125,6 +132,10 @@ class ImportReaderTest {
                 "[db]~host=a | UNKNOWN_TEXT",
                 "a=Error: x~b: y | UNKNOWN_TEXT",
                 "curl -H 'Accept: a' h/v2/keys | UNKNOWN_TEXT",
+                "ETCDCTL_API=3 etcdctl get a | UNKNOWN_TEXT",
+                "export ETCDCTL_API=3 && etcdctl member list | UNKNOWN_TEXT",
+                "https://example.com/?a=1 | UNKNOWN_TEXT",
+                "user=a~url:jdbc:h2:mem;MODE=a | UNKNOWN_TEXT",
                 "hello | UNKNOWN_TEXT"
             })
     void explainsATextThatNoReaderAccepts(String lines, String fault) {
@@ -164,6 +175,7 @@ class ImportReaderTest {
                 "/ | app | {\"app/a\": 1, \"web/a\": 1} | Unclear",
                 ": | app:db | {\"app:db:host\": 1} | Full",
                 ": | app:db | host=1 | Relative",
+                ": | app:db | web:host=1 | Unclear",
                 ": | app:db | /web/host=1 | Unclear",
                 ". | app.db | app.db.host=1 | Full",
                 ". | app.db | log.level=1 | Unclear"

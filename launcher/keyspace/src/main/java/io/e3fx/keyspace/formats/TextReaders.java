@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds the formats that a text without a file name can have, by running the readers of the import on it and comparing
@@ -41,6 +42,10 @@ public final class TextReaders {
 
     private static final Pattern COMMAND_BELOW_HEADING = Pattern.compile(HEADING + "(?:\\$ )?(?:sudo )?" + PROGRAM);
     private static final Pattern ASSIGNMENT_BELOW_HEADING = Pattern.compile(HEADING + "(?:export )?[\\w./-]++ ?=");
+
+    /** A line that assigns one word to a variable, and then calls etcdctl. The group is the variable. */
+    private static final Pattern COMMAND_AFTER_VARIABLE = Pattern.compile(
+            "(?m)^[\\uFEFF \\t]*+(?:export )?(\\w++)=(?:\"[^\"\\n]*+\"|'[^'\\n]*+'|[^\\s\"'])*+ [^#\\n]*?etcdctl(?:\\.exe)? ");
 
     private final String content;
     private final TextFile text;
@@ -102,7 +107,8 @@ public final class TextReaders {
         if (as(CSV).givesKeys() && !as(CSV).reports(Loss.ABOVE_HEADER)) {
             return List.of(CSV);
         }
-        List<TextFormat> formats = new ArrayList<>(settingsFormats());
+        List<TextFormat> settings = settingsFormats();
+        List<TextFormat> formats = new ArrayList<>(settings);
         if (mayBeYaml()) {
             formats.add(YAML);
         }
@@ -111,7 +117,9 @@ public final class TextReaders {
         }
         boolean hasBarePutsBelowHeading = formats.contains(YAML) && content.contains("put ") && isPlainScript();
         boolean hasOtherCommandBelowHeading = formats.contains(YAML) && contains(COMMAND_BELOW_HEADING);
-        if (mayBeCommands() || hasBarePutsBelowHeading || hasOtherCommandBelowHeading) {
+        boolean hasCommandInSettings =
+                !settings.isEmpty() && !variablesBeforeCommands().isEmpty();
+        if (mayBeCommands() || hasBarePutsBelowHeading || hasOtherCommandBelowHeading || hasCommandInSettings) {
             formats.add(isPlainScript() ? 0 : formats.size(), COMMANDS);
         }
         if (formats.equals(List.of(YAML)) && contains(ASSIGNMENT_BELOW_HEADING)) {
@@ -121,11 +129,14 @@ public final class TextReaders {
     }
 
     private List<TextFormat> settingsFormats() {
-        if (isCommandsAfterTheirVariables()) {
+        // Nobody means "ETCDCTL_API=3 etcdctl get a" as one variable.
+        if (variablesBeforeCommands().stream().anyMatch(name -> name.startsWith("ETCDCTL_"))) {
             return List.of();
         }
         if (!as(PROPERTIES).givesKeys()) {
-            return as(ENV).givesKeys() ? List.of(ENV) : List.of();
+            // The .env reader takes all that precedes an equals sign for a name, also most of a URL.
+            boolean hasStrayColon = separator != ':' && as(ENV).hasName(name -> name.contains(":"));
+            return as(ENV).givesKeys() && !hasStrayColon ? List.of(ENV) : List.of();
         }
         if (as(ENV).givesKeys()) {
             boolean hasOtherNames =
@@ -136,9 +147,13 @@ public final class TextReaders {
         return hasWrongQuote(as(ENV)) ? List.of(PROPERTIES, ENV) : List.of(PROPERTIES);
     }
 
-    /** As in {@code ETCDCTL_API=3 etcdctl put a 1}, which nobody means as one variable. */
-    private boolean isCommandsAfterTheirVariables() {
-        return as(ENV).givesKeys() && !as(ENV).hasName(name -> !name.startsWith("ETCDCTL_")) && mayBeCommands();
+    private List<String> variablesBeforeCommands() {
+        String joined = content.replace("\\\r\n", "").replace("\\\n", "");
+        return COMMAND_AFTER_VARIABLE
+                .matcher(joined)
+                .results()
+                .map(line -> line.group(1))
+                .toList();
     }
 
     private static boolean hasWrongQuote(ReadAttempt attempt) {
@@ -147,7 +162,25 @@ public final class TextReaders {
 
     /** YAML takes all that precedes a colon for a name, also in {@code a=Error: x} and {@code etcdctl put a 'b: 1'}. */
     private boolean mayBeYaml() {
-        return as(YAML).givesKeys() && !as(YAML).hasName(name -> name.contains("=") || namesProgram(name));
+        if (!as(YAML).givesKeys()) {
+            return false;
+        }
+        // A nested name may be anything, such as a URL or base64.
+        return !as(YAML).hasName(TextReaders::isAssignmentOrCommand)
+                || outermostNames().noneMatch(TextReaders::isAssignmentOrCommand);
+    }
+
+    /** Returns the start of each line that is neither indented, a comment nor an item. */
+    private Stream<String> outermostNames() {
+        return content.stripTrailing()
+                .stripIndent()
+                .lines()
+                .filter(line -> Stream.of(" ", "#", "- ").noneMatch(line::startsWith))
+                .map(line -> line.split(": ", 2)[0]);
+    }
+
+    private static boolean isAssignmentOrCommand(String name) {
+        return name.contains("=") || namesProgram(name);
     }
 
     private boolean contains(Pattern pattern) {

@@ -108,12 +108,12 @@ public record ChangeRecord(
                 result.commands());
     }
 
-    /** Returns this record in place of an earlier one of the same change, whose start it keeps. */
+    /** Returns this record in place of an earlier one of the same change, whose start and user it keeps. */
     public ChangeRecord after(ChangeRecord earlier) {
         return new ChangeRecord(
                 id,
                 earlier.at,
-                user,
+                earlier.user,
                 api,
                 kind,
                 subject,

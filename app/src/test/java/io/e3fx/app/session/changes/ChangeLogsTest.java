@@ -101,8 +101,8 @@ class ChangeLogsTest {
         continuation.accept(ChangeResult.of(Outcome.APPLIED));
 
         assertThat(readAfterRestart())
-                .extracting(ChangeRecord::at, ChangeRecord::outcome)
-                .containsExactly(tuple(NOW, Outcome.APPLIED));
+                .extracting(ChangeRecord::at, ChangeRecord::user, ChangeRecord::outcome)
+                .containsExactly(tuple(NOW, "root", Outcome.APPLIED));
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.e3fx.app.session.connection.Ownership;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.Key;
 import io.e3fx.keyspace.task.ChangeId;
+import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.task.WrittenKeys;
 import io.e3fx.keyspace.undo.Journal;
@@ -111,7 +112,7 @@ final class ChangesViewModel {
         records.removeIf(change ->
                 log.running().contains(change.id()) && entry(change.id()).isEmpty());
         records.addAll(own);
-        // The log lacks a task of release 1.10.0 that was killed, and one whose record could not be saved.
+        // The log lacks a task of release 1.10.0 that was killed, and one from before the tab got other addresses.
         for (LoggedEntry entry : journal.getValue().logged()) {
             if (records.stream().noneMatch(change -> change.id().equals(entry.change()))) {
                 records.add(unrecorded(entry));
@@ -121,11 +122,11 @@ final class ChangesViewModel {
     }
 
     private ChangeRecord unrecorded(LoggedEntry entry) {
-        return begun(
-                entry.change(),
-                entry.at(),
-                ChangeKind.of(entry.label().activity()),
-                entry.label().subject());
+        TaskLabel label = entry.label();
+        ChangeResult result =
+                ChangeResult.of(ChangeResult.outcome(entry.summary().report()));
+        return begun(entry.change(), entry.at(), ChangeKind.of(label.activity()), label.subject())
+                .completed(result, Optional.empty(), page.session().access().separator());
     }
 
     private ChangeRow row(ChangeRecord change) {

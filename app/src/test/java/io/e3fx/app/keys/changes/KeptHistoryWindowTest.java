@@ -58,6 +58,21 @@ class KeptHistoryWindowTest extends KitWindow {
     }
 
     @Test
+    void aFinishedTaskIsNotUnknownInTheLogOfOtherAddresses() {
+        put("/d/a", "1");
+        put("/d/b", "2");
+        connect();
+        deleteDirectory();
+
+        reopen(access -> access.withEndpoints(Endpoint.parseList(cluster.url() + ",127.0.0.1:1")));
+        driver.requireLive(ApiVersion.V3);
+        driver.open("changes");
+
+        driver.expect("its row", () -> driver.isUsable("#changes-undoRow"));
+        assertThat(driver.shows("Unknown")).isFalse();
+    }
+
+    @Test
     void aTwinWithTheSameIdGetsNoHistory() {
         put("/d/a", "1");
         connect();

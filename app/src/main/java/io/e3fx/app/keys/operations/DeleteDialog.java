@@ -350,7 +350,7 @@ final class DeleteDialog extends RequestDialog {
                 action().setDisable(true);
             }
         }));
-        if (preview.count() instanceof DeleteCount.AtLeast) {
+        if (preview.count() instanceof DeleteCount.AtLeast || preview.count() instanceof DeleteCount.LostName) {
             offerEverything();
         } else if (preview.hasOnlyDirectories()) {
             offerHiddenKeys(preview, description);
@@ -406,6 +406,7 @@ final class DeleteDialog extends RequestDialog {
                         fitsHistory ? undoNote("delete.keys.undoable") : texts.get("delete.fillsHistory"));
             }
             case DeleteCount.AtLeast(int seen) -> texts.get("delete.directory.many", seen);
+            case DeleteCount.LostName(Key listed) -> texts.get("delete.directory.lostName", access.locate(listed));
             case DeleteCount.PartlyUnreadable(Write.DeletePrefix delete, KeyRange first) ->
                 texts.get("delete.unreadable", TreePath.deletedBy(delete), first);
         };

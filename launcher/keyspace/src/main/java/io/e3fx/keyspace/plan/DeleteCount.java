@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.plan;
 
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Write;
 
@@ -11,6 +12,9 @@ public sealed interface DeleteCount {
 
     /** A lower bound on the number of keys and subdirectories. */
     record AtLeast(int entries) implements DeleteCount {}
+
+    /** A v2 directory lists a name that may have lost bytes, and then cannot be used to delete its key. */
+    record LostName(Key listed) implements DeleteCount {}
 
     /**
      * The user lacks permission to read part of the range, so etcd would reject the whole delete.

@@ -1,9 +1,11 @@
 package io.e3fx.keyspace.tree;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.LostBytes;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.DirectoryTree;
@@ -17,6 +19,7 @@ import io.e3fx.keyspace.disk.LazyList;
 import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.plan.DeleteCount.AtLeast;
 import io.e3fx.keyspace.plan.DeleteCount.Exact;
+import io.e3fx.keyspace.plan.DeleteCount.LostName;
 import io.e3fx.keyspace.plan.DeleteCount.PartlyUnreadable;
 import io.e3fx.keyspace.run.DeleteLoad;
 import io.e3fx.keyspace.task.ReadProgress;
@@ -149,7 +152,7 @@ public final class DeleteCounter {
         progress.accept(new ReadProgress(ReadProgress.Stage.LOADING, doneCount, totalCount));
     }
 
-    /** Lists nothing if the directories have more entries than may be held in memory. */
+    /** Lists nothing if the directories have more entries than may be held in memory, or a name that is lost. */
     private DeletePreview listV2(KeyAccess access) throws EtcdException, InterruptedException {
         List<Write> keys = new ArrayList<>();
         List<TreePath> tops = new ArrayList<>();
@@ -176,6 +179,13 @@ public final class DeleteCounter {
                 .map(DirectoryNode::path)
                 .filter(path -> !path.isRoot())
                 .toList();
+        Optional<Key> lostName = inside.stream()
+                .map(KeyEntry::key)
+                .filter(key -> LostBytes.areIn(key.bytes()))
+                .findFirst();
+        if (lostName.isPresent()) {
+            return DeletePreview.unlisted(deletes, new LostName(lostName.get()));
+        }
         long bytes = inside.stream()
                 .mapToLong(entry -> entry.key().bytes().size() + entry.valueBytes())
                 .sum();

@@ -94,7 +94,7 @@ public final class DeletePreview implements AutoCloseable {
         return count;
     }
 
-    /** Returns the keys; none if a directory is partly unreadable, or has too many v2 keys. */
+    /** Returns the keys; none if a directory is partly unreadable, or its v2 keys cannot be listed. */
     public List<Key> keys() {
         return new LazyList<>(keys.size(), i -> keys.get(i).key());
     }

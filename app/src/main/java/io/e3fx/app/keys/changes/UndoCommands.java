@@ -175,13 +175,19 @@ public final class UndoCommands implements UndoViewModel.Prompts {
             String done = page.text(direction == Direction.UNDO ? "changes.undone" : "changes.redone", subject);
             page.host()
                     .toast(entry.items().size() == 1 ? done : page.text("tasks.summary", done, texts.report(report)));
-        } else if (report.totalCount() == 1 && report.failures().size() == 1) {
+        } else if (hasOnlyFailedItself(report)) {
             showResult(subject, report.failures().getFirst());
         } else {
             String task =
                     texts.task(new TaskLabel(direction == Direction.UNDO ? Activity.UNDO : Activity.REDO, subject));
             texts.showIncomplete(page.text("tasks.summary", task, texts.report(report)), report, page.host());
         }
+    }
+
+    /** An added key is not the subject, but what keeps its v2 directory. */
+    private static boolean hasOnlyFailedItself(TaskReport report) {
+        boolean hasOneFailedStep = report.totalCount() == 1 && report.failures().size() == 1;
+        return hasOneFailedStep && !(report.failures().getFirst() instanceof TaskFailure.Added);
     }
 
     private void showResult(String subject, TaskFailure failure) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.KitWindow;
 import io.e3fx.app.LayoutCheck;
+import io.e3fx.app.keys.changes.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
@@ -64,6 +65,35 @@ class V2DeleteWindowTest extends KitWindow {
 
         driver.expect("the preview", () -> driver.isUsable("Delete 2 keys"));
         assertThat(exists("/queue/a")).isTrue();
+    }
+
+    @Test
+    void directoryWithANameThatIsNotUtf8CanBeDeletedAsAWhole() {
+        // etcd lists such a name with U+FFFD, and then finds no key of that name.
+        cluster.http("PUT", "/v2/keys/queue/%EF%BF%BD", "value=done");
+        openQueue();
+        driver.choose(AppCommand.DELETE);
+        driver.expect("the reason", () -> driver.showsPartly("may not be valid UTF-8"));
+        assertThat(driver.isUsable("#dialog-action")).isFalse();
+
+        driver.click("#delete-unlisted");
+        driver.click("#dialog-action");
+
+        driver.expect("no directory", () -> !exists("/queue"));
+    }
+
+    @Test
+    void undoOfANewDirectoryNamesTheKeyThatKeepsIt() {
+        openPage(ApiVersion.V2);
+        driver.choose(AppCommand.NEW_DIRECTORY);
+        driver.enter("#new-path", "/queue");
+        driver.click("#dialog-action");
+        cluster.putV2("/queue/late", "not seen");
+
+        driver.choose(ChangesTool.UNDO);
+
+        driver.expect("what stayed", () -> driver.showsToast("/queue/late: It was added"));
+        assertThat(exists("/queue/late")).isTrue();
     }
 
     private void openQueue() {

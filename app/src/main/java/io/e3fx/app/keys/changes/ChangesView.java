@@ -306,10 +306,8 @@ final class ChangesView extends BorderPane {
     private void showButton(Button button, Direction direction, boolean isOffered) {
         int count = targets(selection(), direction).size();
         boolean isCounted = selection().size() > 1 && count > 0;
-        button.setText(
-                isCounted
-                        ? ui.text("several." + direction, count)
-                        : ui.text(direction == Direction.UNDO ? "undo" : "redo"));
+        String plain = ui.text(direction == Direction.UNDO ? "undo" : "redo");
+        button.setText(isCounted ? ui.text("several." + direction, count) : plain);
         button.setDisable(count == 0);
         Nodes.show(button, isOffered);
     }

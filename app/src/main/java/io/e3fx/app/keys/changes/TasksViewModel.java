@@ -60,7 +60,6 @@ public final class TasksViewModel implements AutoCloseable {
     /**
      * Starts a task.
      *
-     *
      * @param result says what the job has written; called on its thread
      * @param whenDone receives the report on the FX thread
      * @return false if the task was not started because too many are running

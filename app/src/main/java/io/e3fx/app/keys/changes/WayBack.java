@@ -5,7 +5,7 @@ import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.keyspace.task.WrittenKeys;
 import java.util.Optional;
 
-/** What the cluster's history can do for a change that the tab cannot undo. Each constant after the second is a reason for nothing. */
+/** What the cluster's history can do for a change that the tab cannot undo, or else why it cannot help. */
 enum WayBack {
     RESTORE,
     /** The record has a revision, but lacks the keys or the revision before all of them. */

@@ -18,8 +18,14 @@ final class LastPut {
     private @Nullable KeyEntry entry;
 
     void record(Event event) {
-        if (!event.isDelete() && event.node() instanceof KeyRow row) {
+        if (!(event.node() instanceof KeyRow row)) {
+            return;
+        }
+        if (!event.isDelete()) {
             entry = row.entry();
+        } else if (entry != null && entry.key().equals(row.entry().key()) && entry.modRevision() == event.revision()) {
+            // One transaction has put and deleted the key, so no revision has it.
+            entry = null;
         }
     }
 

@@ -12,8 +12,11 @@ import io.e3fx.client.RolledBackException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.connect.ClusterClients;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.Hold;
 import io.e3fx.testkit.SentRequest;
@@ -130,6 +133,25 @@ class RollbackDetectionTest {
         });
 
         assertThat(updates).last().isInstanceOf(WatchUpdate.Live.class);
+    }
+
+    /** etcd accepts {@code put k} and {@code del k --from-key} in one transaction. Our store does not. */
+    @Test
+    void doesNotMistakePutThatItsTransactionDeletedForRollback() throws Exception {
+        cluster.put("/other", "v");
+        long revision = cluster.revision();
+        Key key = Key.of("/k");
+        var row = new KeyRow(
+                TreePath.parse("/k", '/'),
+                new KeyEntry(
+                        key, Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), revision, revision, 0, 1));
+        LastPut lastPut = new LastPut();
+
+        lastPut.record(Event.create(row));
+        lastPut.record(Event.delete(row, Optional.empty()));
+
+        var history = cluster.otherClient(ApiVersion.V3).keys().revisions().orElseThrow();
+        assertThat(lastPut.lostRevision(history)).isEmpty();
     }
 
     private void duringOutage(Runnable changes) {

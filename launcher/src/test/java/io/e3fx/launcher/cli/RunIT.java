@@ -131,6 +131,7 @@ class RunIT {
         assertThat(run(variables, "etcdctl get dir/a").out()).isEqualTo("dir/a\nb\n");
         String ctl = "ctl --timeout 30s --total-timeout 30s ";
         assertThat(run(variables, ctl + "get dir/a")).isEqualTo(new CommandRun(0, "dir/a\nb\n", ""));
+        assertThat(run(variables, ctl + "--debug get dir/a").out()).isEqualTo("dir/a\nb\n");
         assertThat(run(variables, ctl + "get dir/ --prefix").out()).isEqualTo("dir/a\nb\n");
         assertThat(run(variables, ctl + "-o json get dir/a").status()).isEqualTo(4);
         Map<String, String> onlyV2 = new HashMap<>(variables);
@@ -151,6 +152,27 @@ class RunIT {
             assertThat(run(variables, ctl + "get " + key)).isEqualTo(new CommandRun(0, key + "\nv3\n", ""));
         }
         assertThat(finish(copy, 0)).isZero();
+    }
+
+    @Test
+    @Tag("long")
+    void v2GetOnTerminalNeedsNoQuorumToNoteV3Key() throws Exception {
+        Process run = start("-m", "3", "--", "sh", "-c", SCRIPT);
+        Map<String, String> variables = variables(run);
+        variables.remove("ETCDCTL_API");
+        // This member has applied both writes, because it has acknowledged them.
+        variables.put("ETCDCTL_ENDPOINTS", variables.get("ETCDCTL_ENDPOINTS").split(",", -1)[0]);
+        String ctl = "ctl --no-sync --timeout 30s --total-timeout 30s ";
+        run(variables, ctl + "set /k v2").assertStatus(0);
+        run(variables, ctl + "put /k v3").assertStatus(0);
+        assertThat(ControlCall.post(variables, "/kill/etcd2")).startsWith("200 ");
+        assertThat(ControlCall.post(variables, "/kill/etcd3")).startsWith("200 ");
+
+        CommandRun get = CommandRun.onTerminal(variables, "", (ctl + "get /k").split(" "));
+
+        assertThat(get.out()).isEqualTo("v2\n");
+        assertThat(get.err()).contains("'/k' also exists as a v3 key");
+        assertThat(finish(run, 0)).isZero();
     }
 
     @Test

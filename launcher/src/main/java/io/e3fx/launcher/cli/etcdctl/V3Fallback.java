@@ -62,7 +62,16 @@ public record V3Fallback(List<String> arguments, Map<String, String> environment
     /** Returns the v3 get of this key, with the global options of a v2 command. */
     public static Optional<V3Fallback> ofGet(
             CommandLine v2, CommandLine v3, List<String> arguments, Map<String, String> environment, String key) {
-        return translate(v2, v3, arguments, environment, _ -> Optional.of(List.of("get", "--", key)));
+        return translate(v2, v3, arguments, environment, _ -> Optional.of(List.of("get", "--", key)))
+                .map(V3Fallback::withoutV2Switches);
+    }
+
+    /** The v2 get has accepted these options, and v3 would reject them. */
+    private V3Fallback withoutV2Switches() {
+        int command = arguments.indexOf("get");
+        List<String> kept = new ArrayList<>(arguments);
+        kept.subList(0, command).removeIf(option -> option.matches("--(debug|insecure-discovery)(=.*)?"));
+        return new V3Fallback(kept, environment);
     }
 
     private static Optional<V3Fallback> translate(

@@ -172,12 +172,17 @@ public final class CtlCommand implements Callable<Integer> {
         if (v3Get.isEmpty() || !format.equals(Output.SIMPLE)) {
             return Optional.empty();
         }
-        return V3KeyHint.exists(member, key, session.options()) ? v3Get.get().apply(key) : Optional.empty();
+        // The key may just have been written through another member.
+        boolean exists = V3KeyHint.exists(member, key, session.options(), /* isSerializable= */ false);
+        return exists ? v3Get.get().apply(key) : Optional.empty();
     }
 
-    /** Says on a terminal that the printed v2 key hides a v3 key. */
+    /** Says on a terminal that the printed v2 key hides a v3 key. Like v2's get, this needs no quorum. */
     public void noteV3Namesake(Endpoint member, String key, CtlSession session) throws InterruptedException {
-        if (v3Get.isPresent() && console.isTerminal() && V3KeyHint.exists(member, key, session.options())) {
+        if (v3Get.isEmpty() || !console.isTerminal()) {
+            return;
+        }
+        if (V3KeyHint.exists(member, key, session.options(), /* isSerializable= */ true)) {
             console.err()
                     .println("Note: this is the v2 key. '" + key
                             + "' also exists as a v3 key; set ETCDCTL_API=3 to read it.");

@@ -41,10 +41,11 @@ final class V3KeyHint {
         }
     }
 
-    /** Whether exactly this v3 key exists, even if it has just been written elsewhere. False if v3 cannot be read. */
-    static boolean exists(Endpoint member, String key, ClientOptions options) throws InterruptedException {
+    /** Whether exactly this v3 key exists. False if v3 cannot be read. */
+    static boolean exists(Endpoint member, String key, ClientOptions options, boolean isSerializable)
+            throws InterruptedException {
         try (V3Client client = new V3Client(List.of(member), options.withListener((_, _, _) -> {}))) {
-            return exists(client, key, /* isSerializable= */ false);
+            return exists(client, key, isSerializable);
         } catch (EtcdException _) {
             return false;
         }

@@ -11,12 +11,12 @@ import io.e3fx.client.transport.Scheduler;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
@@ -51,7 +51,7 @@ final class SingleWrites {
     /** Sends the writes and waits for their results. */
     void apply(Mutation mutation, int maxInFlight, Scheduler scheduler) {
         List<Step> created = new ArrayList<>();
-        List<Step> removed = new ArrayList<>();
+        NavigableMap<Integer, List<Step>> removedByDepth = new TreeMap<>();
         List<List<Step>> byPosition = new ArrayList<>();
         for (int index = 0; index < mutation.groups().size(); index++) {
             List<Write> writes = mutation.groups().get(index).writes();
@@ -60,25 +60,26 @@ final class SingleWrites {
                     byPosition.add(new ArrayList<>());
                 }
                 Write write = writes.get(position);
-                List<Step> phase = write instanceof DirectoryWrite.Create
-                        ? created
-                        : removesDirectory(write) ? removed : byPosition.get(position);
-                phase.add(new Step(index, write));
+                Step step = new Step(index, write);
+                if (write instanceof DirectoryWrite.Create) {
+                    created.add(step);
+                } else if (removesDirectory(write)) {
+                    removedByDepth
+                            .computeIfAbsent(depth(step), _ -> new ArrayList<>())
+                            .add(step);
+                } else {
+                    byPosition.get(position).add(step);
+                }
             }
         }
         Comparator<Step> parentsFirst =
                 Comparator.comparing(step -> step.write().key());
         created.sort(parentsFirst);
         InFlight.each(scheduler, created, 1, isStopped, this::send);
-        byPosition.stream()
+        List<List<Step>> phases = new ArrayList<>(byPosition);
+        phases.addAll(removedByDepth.descendingMap().values());
+        phases.stream()
                 .flatMap(phase -> phase.stream().gather(Gatherers.windowFixed(MAX_WINDOW_WRITES)))
-                .forEachOrdered(window -> InFlight.each(scheduler, window, maxInFlight, isStopped, this::send));
-        removed.stream()
-                .collect(Collectors.groupingBy(SingleWrites::depth, TreeMap::new, Collectors.toList()))
-                .descendingMap()
-                .values()
-                .stream()
-                .flatMap(level -> level.stream().gather(Gatherers.windowFixed(MAX_WINDOW_WRITES)))
                 .forEachOrdered(window -> InFlight.each(scheduler, window, maxInFlight, isStopped, this::send));
     }
 

@@ -177,6 +177,28 @@ class RunIT {
 
     @Test
     @Tag("long")
+    void getFindsV3KeyIfLearnerHasServedV2Request() throws Exception {
+        Process run = start("-m", "1", "--", "sh", "-c", SCRIPT);
+        Map<String, String> variables = variables(run);
+        run(variables, "etcdctl put /k v3").assertStatus(0);
+        run(variables, "add --learner").assertStatus(0);
+        String learner = run(variables, "etcdctl member list")
+                .out()
+                .lines()
+                .filter(member -> member.endsWith("true"))
+                .map(member -> member.split(", ", -1)[4])
+                .findFirst()
+                .orElseThrow();
+        variables.remove("ETCDCTL_API");
+        variables.put("ETCDCTL_ENDPOINTS", learner + "," + variables.get("ETCDCTL_ENDPOINTS"));
+
+        assertThat(run(variables, "ctl --no-sync --timeout 30s --total-timeout 30s get /k"))
+                .isEqualTo(new CommandRun(0, "/k\nv3\n", ""));
+        assertThat(finish(run, 0)).isZero();
+    }
+
+    @Test
+    @Tag("long")
     void signalTerminatesCommandWithItsChildrenAndStopsCluster() throws Exception {
         Process run = start("-m", "1", "--", "sh", "-c", "tail -f /dev/null & " + SCRIPT);
         var _ = variables(run);

@@ -173,7 +173,7 @@ public final class CtlCommand implements Callable<Integer> {
             return Optional.empty();
         }
         // The key may just have been written through another member.
-        boolean exists = V3KeyHint.exists(member, key, session.options(), /* isSerializable= */ false);
+        boolean exists = V3KeyHint.exists(member, key, session, /* isSerializable= */ false);
         return exists ? v3Get.get().apply(key) : Optional.empty();
     }
 
@@ -182,7 +182,7 @@ public final class CtlCommand implements Callable<Integer> {
         if (v3Get.isEmpty() || !console.isTerminal()) {
             return;
         }
-        if (V3KeyHint.exists(member, key, session.options(), /* isSerializable= */ true)) {
+        if (V3KeyHint.exists(member, key, session, /* isSerializable= */ true)) {
             console.err()
                     .println("Note: this is the v2 key. '" + key
                             + "' also exists as a v3 key; set ETCDCTL_API=3 to read it.");

@@ -9,8 +9,10 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.messages.RangeRequest;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Tells the user when a key that a v2 command did not find exists in the v3 keyspace. */
 final class V3KeyHint {
@@ -42,13 +44,22 @@ final class V3KeyHint {
     }
 
     /** Whether exactly this v3 key exists. False if v3 cannot be read. */
-    static boolean exists(Endpoint member, String key, ClientOptions options, boolean isSerializable)
+    static boolean exists(Endpoint member, String key, CtlSession session, boolean isSerializable)
             throws InterruptedException {
-        try (V3Client client = new V3Client(List.of(member), options.withListener((_, _, _) -> {}))) {
-            return exists(client, key, isSerializable);
-        } catch (EtcdException _) {
-            return false;
+        Set<Endpoint> candidates = new LinkedHashSet<>(List.of(member));
+        candidates.addAll(session.client().endpoints());
+        ClientOptions options = session.options().withListener((_, _, _) -> {});
+        for (Endpoint candidate : candidates) {
+            try (V3Client client = new V3Client(List.of(candidate), options)) {
+                return exists(client, key, isSerializable);
+            } catch (EtcdException failure) {
+                // A learner serves v2, but no linearizable v3 read. Other failures would only repeat.
+                if (!failure.isFromLearner()) {
+                    return false;
+                }
+            }
         }
+        return false;
     }
 
     private static boolean exists(V3Client client, String key, boolean isSerializable)

@@ -1,6 +1,7 @@
 package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.keys.changes.UndoViewModel;
+import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.client.ApiVersion;
 import java.util.EnumMap;
@@ -28,7 +29,8 @@ final class KeptHistories implements AutoCloseable {
             // The page has never connected, as after a wrong password.
             return;
         }
-        if (page.statusProperty().get().isDifferentCluster()) {
+        ConnectionStatus status = page.statusProperty().get();
+        if (status.isDifferentCluster() || status.rollback().isPresent()) {
             // A restored cluster can catch up with its old revision, so a later page could not tell.
             return;
         }

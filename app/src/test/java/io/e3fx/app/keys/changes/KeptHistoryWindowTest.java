@@ -104,6 +104,38 @@ class KeptHistoryWindowTest extends KitWindow {
         assertNoHistory();
     }
 
+    /** Undo would take the other client's write for its own, because both have the same revision. */
+    @Test
+    void aRestoredClusterThatHasCaughtUpGetsNoHistory() {
+        put("/d/a", "1");
+        var backup = cluster.state();
+        connect();
+        deleteDirectory();
+        put("/lost", "1");
+        driver.expect("the put", () -> driver.isInTree("/lost"));
+        // While a dialog is open, such as the connection's, the tab does not reload itself.
+        driver.choose(AppCommand.ABOUT);
+
+        driver.robot().interact(() -> {
+            cluster.restore(backup);
+            for (int i = 0; i < 5; i++) {
+                cluster.put("/other", "1");
+            }
+        });
+        driver.advance(Duration.ofSeconds(3));
+        driver.expect(
+                "the rollback",
+                () -> driver.workspace()
+                        .cluster()
+                        .statusProperty()
+                        .get()
+                        .rollback()
+                        .isPresent());
+        reopen(access -> access);
+
+        assertNoHistory();
+    }
+
     private void assertNoHistory() {
         driver.requireLive(ApiVersion.V3);
         assertThat(FxExtension.onFx(() -> driver.workspace()

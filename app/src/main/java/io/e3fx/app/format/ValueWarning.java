@@ -63,7 +63,7 @@ public sealed interface ValueWarning {
             return format == Format.JSON ? MAX_JSON_CHARS : MAX_OTHER_CHARS;
         }
 
-        private static Optional<Broken> of(String before, String value) {
+        public static Optional<Broken> of(String before, String value) {
             Format format = Format.guess(before);
             return Math.max(before.length(), value.length()) <= maxChars(format)
                             && Formats.check(format, value) instanceof FormatCheck.Invalid error

@@ -1,5 +1,6 @@
 package io.e3fx.app.ui.value;
 
+import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.app.ui.text.ValueMatcher;
 import io.e3fx.app.ui.value.Replacement.Doubt;
@@ -19,9 +20,9 @@ import java.util.regex.Pattern;
 /**
  * Decides whether a program reads a replacement as the literal new text. Immutable.
  *
- * <p>A value that is only the match needs no proof. JSON, XML and YAML are parsed before and after: the structure must
- * be the same, and each string must be the old one with the literal replacement. In any other text, the new text may
- * have only letters, digits, {@code .-_} and the characters of the old text.
+ * <p>A value that is only the match needs no proof, and gets the editor's syntax check. Otherwise, JSON, XML and YAML
+ * are parsed before and after: the structure must be the same, and each string must be the old one with the literal
+ * replacement. In any other text, the new text may have only letters, digits, {@code .-_} and the characters of the old text.
  */
 final class ReplacementProof {
 
@@ -63,7 +64,9 @@ final class ReplacementProof {
 
     private List<Doubt> doubts(String before, String after, Literal literal) {
         if (isOnlyMatch(literal)) {
-            return List.of();
+            return ValueWarning.Broken.of(before, after).stream()
+                    .<Doubt>map(broken -> new Doubt.Broken(broken.format()))
+                    .toList();
         }
         for (Format format : FORMATS) {
             FormatCheck syntax = Formats.checkSyntax(format, before);

@@ -129,6 +129,15 @@ class ReplacementTest {
     }
 
     @Test
+    void documentThatIsOnlyTheMatchMustStayValid() {
+        String json = "{\"on\":true}";
+        assertThat(doubts(words(json, "{\"on\":false"), json)).isEqualTo("Broken");
+        assertThat(doubts(expression("\\{.*", "{\"on\":flase}"), json)).isEqualTo("Broken");
+        assertThat(doubts(words(json, "{\"on\":false,\"by\":[1]}"), json)).isEmpty();
+        assertThat(doubts(words(json, "off"), json)).isEmpty();
+    }
+
+    @Test
     void noSizeEndsTheCheckSilently() {
         String xml = "<a><pw>old</pw>" + "<route to=\"backend\"/>".repeat(10_000) + "</a>";
         assertThat(doubts(words("old", "a&b"), xml)).isEqualTo("& Broken");

@@ -382,9 +382,10 @@ public final class SearchTool {
         Bytes typed = Bytes.parse(text);
         Optional<Hit> exact =
                 hits.stream().filter(hit -> hit.key().bytes().equals(typed)).findFirst();
-        if (exact.isEmpty()
-                && model.resultsProperty().get().isByPrefix()
-                && (hits.isEmpty() || text.endsWith(String.valueOf(separator)))) {
+        boolean isMissingPath =
+                hits.isEmpty() && form.input().inNames().prefix(separator).isPresent();
+        boolean isDirectory = model.resultsProperty().get().isByPrefix() && text.endsWith(String.valueOf(separator));
+        if (isMissingPath || (isDirectory && exact.isEmpty())) {
             openAwaited(() -> reveal(page.cluster().session().access().path(text)));
         } else if (!hits.isEmpty()) {
             openAwaited(() -> open(exact.orElse(hits.getFirst())));

@@ -201,6 +201,22 @@ class RecentSearchWindowTest extends KitWindow {
     }
 
     @Test
+    void enterOpensAMissingPathThatNoValueMentions() {
+        driver.choose(SearchTool.OPEN);
+        type("db1");
+        driver.click("#search-values");
+        driver.click("#search-close");
+
+        driver.choose(AppCommand.GO_TO);
+        type("/app/three");
+        driver.press(KeyCode.ENTER);
+        driver.expect("no value", () -> driver.shows("No matches in 3 keys."));
+        driver.press(KeyCode.ENTER);
+
+        driver.expect("the offer to create it", () -> driver.shows("Create key\u2026"));
+    }
+
+    @Test
     void storesNoSearch() throws Throwable {
         driver.choose(SearchTool.OPEN);
         type("s3cret");

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -19,6 +20,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.collections.FXCollections;
+import javafx.scene.Node;
 import javafx.scene.control.Control;
 import javafx.scene.control.IndexedCell;
 import javafx.scene.control.Labeled;
@@ -108,6 +110,26 @@ public final class Table<T> extends TableView<T> {
 
     /** Adds a column. {@code decorate} can add a graphic or a style to each cell. The column's user data is its name. */
     public Table<T> column(String name, double width, Function<T, String> text, BiConsumer<Labeled, T> decorate) {
+        return addColumn(name, width, text, (cell, row) -> {
+            cell.setGraphic(null);
+            decorate.accept(cell, row);
+        });
+    }
+
+    /**
+     * Adds a column for a table that is redrawn often. A cell keeps its graphic while {@code graphic} returns the same
+     * node, because JavaFX styles a node from scratch each time it joins the scene.
+     */
+    public Table<T> graphicColumn(
+            String name, double width, Function<T, String> text, BiFunction<Labeled, T, Optional<Node>> graphic) {
+        return addColumn(
+                name,
+                width,
+                text,
+                (cell, row) -> cell.setGraphic(graphic.apply(cell, row).orElse(null)));
+    }
+
+    private Table<T> addColumn(String name, double width, Function<T, String> text, BiConsumer<Labeled, T> decorate) {
         TableColumn<T, String> column = new TableColumn<>(ui.text("column." + name));
         column.setCellValueFactory(row -> redraws.map(_ -> text.apply(row.getValue())));
         column.setCellFactory(_ -> new TableCell<>() {
@@ -121,8 +143,9 @@ public final class Table<T> extends TableView<T> {
             protected void updateItem(String item, boolean isEmpty) {
                 super.updateItem(item, isEmpty);
                 setText(isEmpty ? null : item);
-                setGraphic(null);
-                if (!isEmpty) {
+                if (isEmpty) {
+                    setGraphic(null);
+                } else {
                     decorate.accept(this, getItems().get(getIndex()));
                 }
                 if (getGraphic() instanceof ProgressBar bar) {

@@ -30,6 +30,7 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Labeled;
@@ -47,6 +48,7 @@ final class LeasesView extends BorderPane {
     private static final Duration TICK = Duration.ofMillis(500);
 
     private static final int MAX_PREVIEWED_KEYS = 5;
+    private static final double BAR_STEPS = 100;
 
     /** Leaves space for several keys when the details are below the table. */
     private static final double MIN_DETAILS_HEIGHT = 220;
@@ -80,7 +82,7 @@ final class LeasesView extends BorderPane {
                 .column("id", 170, Lease::hexId, (_, _) -> scheduleLoad())
                 .atLeast(160);
         if (isLive) {
-            table.column("left", 200, this::timeLeft, this::drawTimeLeft).atLeast(190);
+            table.graphicColumn("left", 200, this::timeLeft, this::timeLeftBar).atLeast(190);
         }
         table.column("granted", 130, id -> text(id, lease -> ui.texts().duration(lease.grantedTtl())))
                 .atLeast(120)
@@ -316,15 +318,16 @@ final class LeasesView extends BorderPane {
                 : list.timeLeft(id).map(left -> left.text(ui.texts())).orElse("");
     }
 
-    private void drawTimeLeft(Labeled cell, long id) {
+    private Optional<Node> timeLeftBar(Labeled cell, long id) {
         // A lease that its owner renews is not running out, and its text needs the room.
         Optional<Double> share = isKeptAlive(id)
                 ? Optional.of(1.0)
                 : list.timeLeft(id).filter(left -> !left.isRenewed()).map(TimeLeft::share);
         ProgressBar bar = (ProgressBar) cell.getProperties().computeIfAbsent("bar", _ -> new ProgressBar(0));
-        share.ifPresent(bar::setProgress);
+        // A step below a pixel would only repaint the table.
+        share.ifPresent(exact -> bar.setProgress(Math.ceil(exact * BAR_STEPS) / BAR_STEPS));
         Nodes.toggleStyleClass(cell, "lease-left", true);
-        cell.setGraphic(share.isPresent() ? bar : null);
+        return share.map(_ -> bar);
     }
 
     private String preview(Lease lease) {

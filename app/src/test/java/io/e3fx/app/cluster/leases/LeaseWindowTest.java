@@ -18,7 +18,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicInteger;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.ProgressBar;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -66,6 +68,25 @@ class LeaseWindowTest extends KitWindow {
         driver.expect("the expiry", () -> !driver.isInTree("/session"));
         driver.advance(LEASE_POLL);
         driver.expect("the pane is empty", () -> driver.shows("No leases"));
+    }
+
+    @Test
+    void countdownLeavesTheBarOfALongLeaseUntouched() {
+        cluster.put("/held", "1", cluster.grantLease(Duration.ofHours(2)));
+        connect();
+        driver.open("leases");
+        String selector = "#leases-table .progress-bar";
+        driver.expect("the bar", () -> driver.count(selector) == 1);
+        ProgressBar bar = driver.robot().lookup(selector).query();
+        AtomicInteger changes = new AtomicInteger();
+        driver.robot().interact(() -> {
+            bar.parentProperty().subscribe((_, _) -> changes.incrementAndGet());
+            bar.progressProperty().subscribe((_, _) -> changes.incrementAndGet());
+        });
+
+        driver.advance(LEASE_POLL);
+
+        assertThat(changes).hasValue(0);
     }
 
     @Test

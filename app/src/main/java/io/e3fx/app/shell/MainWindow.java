@@ -25,6 +25,7 @@ import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PulseTimer;
+import io.e3fx.app.ui.RestingCaret;
 import io.e3fx.app.ui.StrayCarets;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.SystemInput;
@@ -196,10 +197,12 @@ public final class MainWindow implements AutoCloseable {
         clusters.onEach(cluster -> localTabs.follow(cluster, () -> local.startView(cluster)));
         clusters.onEach(
                 cluster -> cluster.keepsRunningByDefaultProperty().bind(settingsStore.keepsClustersRunningProperty()));
+        RestingCaret caret = new RestingCaret();
         Ticker ticking = new Ticker(context.clock(), TICK, () -> {
             refreshLocalClusters();
             workspace().ifPresent(Workspace::recover);
             status.show();
+            caret.tick();
         });
         subscriptions.add(ticking.playWhileOnScreen(root));
         subscriptions.add(new Ticker(context.clock(), TICK, welcome::showHealth).playWhileOnScreen(welcome));

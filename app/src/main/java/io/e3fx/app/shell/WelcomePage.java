@@ -15,7 +15,6 @@ import io.e3fx.app.page.PaletteAction;
 import io.e3fx.app.paste.PastedScript;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.ClusterRow;
-import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
@@ -23,7 +22,6 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.MissingBracketsException;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,15 +38,12 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
-import javafx.scene.control.skin.TextInputControlSkin;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /** The welcome page: start a local cluster, connect to a cluster, or reopen a known one. */
 final class WelcomePage extends ScrollPane implements AutoCloseable {
-
-    private static final Duration MAX_IDLE_BLINKING = Duration.ofSeconds(10);
 
     private final PageContext context;
     private final ConnectionCommands connecting;
@@ -214,10 +209,6 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         address.setAccessibleText(address.getPromptText());
         address.setTooltip(new Tooltip(texts.get("welcome.address.tip", PortOffer.ADDRESS)));
         address.setOnAction(_ -> connect());
-        Latest blinking = new Latest(context.background());
-        subscriptions.add(blinking::cancel);
-        subscriptions.add(address.focusedProperty()
-                .subscribe((_, _) -> blinking.run(MAX_IDLE_BLINKING, () -> true, _ -> restCaret())));
         Button options = Nodes.button(
                 texts.get("connect.options"), () -> connecting.showOptions(address.getText()), Styles.FLAT);
         options.setId("connect-options");
@@ -239,13 +230,6 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         options.visibleProperty().bind(cancel.visibleProperty().not());
         return Nodes.row(
                 "home-address-bar", Nodes.grow(address), connect, Nodes.unshrinkable(new StackPane(options, cancel)));
-    }
-
-    /** A blinking caret costs sixty pulses a second, and the field has the focus unasked. Typing or a click wakes it. */
-    private void restCaret() {
-        if (address.getLength() == 0 && address.getSkin() instanceof TextInputControlSkin<?> skin) {
-            skin.setCaretAnimating(false);
-        }
     }
 
     private void acceptOffer() {

@@ -39,16 +39,16 @@ record KeyOutput(V3Output output, boolean isHex, boolean isValueOnly) {
             output.field("Deleted", response.getDeleted());
         }
         if (output.format() != V3Output.Format.JSON) {
-            response.getPrevKvsList().forEach(pair -> pair(pair, "Prev"));
+            pairs(response.getPrevKvsList(), "Prev");
         }
     }
 
     void range(RangeResponse response) throws V3CommandException {
         switch (output.format()) {
-            case SIMPLE -> response.getKvsList().forEach(pair -> pair(pair, ""));
+            case SIMPLE -> pairs(response.getKvsList(), "");
             case FIELDS -> {
                 output.header(response.getHeader());
-                response.getKvsList().forEach(pair -> pair(pair, ""));
+                pairs(response.getKvsList(), "");
                 output.field("More", response.getMore());
                 output.field("Count", response.getCount());
             }
@@ -105,6 +105,13 @@ record KeyOutput(V3Output output, boolean isHex, boolean isValueOnly) {
             }
             pair(event.getKv(), "");
         }
+    }
+
+    private void pairs(List<KeyValue> pairs, String prefix) {
+        output.buffered(buffered -> {
+            KeyOutput printer = new KeyOutput(buffered, isHex, isValueOnly);
+            pairs.forEach(pair -> printer.pair(pair, prefix));
+        });
     }
 
     private void pair(KeyValue pair, String prefix) {

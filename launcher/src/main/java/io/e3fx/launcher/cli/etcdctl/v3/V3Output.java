@@ -11,12 +11,14 @@ import io.e3fx.launcher.cli.terminal.TerminalText;
 import io.e3fx.messages.ResponseHeader;
 import io.e3fx.messages.ResponseOp;
 import io.e3fx.text.GoFormat;
+import java.io.PrintStream;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -40,22 +42,31 @@ final class V3Output {
             "response_delete_range", "ResponseDeleteRange");
 
     private final Console console;
+    private final PrintStream rawOut;
     private final Format format;
 
-    private V3Output(Console console, Format format) {
+    private V3Output(Console console, PrintStream rawOut, Format format) {
         this.console = console;
+        this.rawOut = rawOut;
         this.format = format;
     }
 
     static V3Output of(Console console, String format) throws V3CommandException {
         for (Format known : Format.values()) {
             if (known.name().toLowerCase(Locale.ROOT).equals(format)) {
-                return new V3Output(console, known);
+                return new V3Output(console, console.rawOut(), known);
             }
         }
         throw new V3CommandException(
                 V3CommandException.NOT_SUPPORTED,
                 format.equals("protobuf") ? "protobuf not supported as output format" : "unsupported output format");
+    }
+
+    /** Prints many lines, without a system call for each. */
+    void buffered(Consumer<V3Output> print) {
+        PrintStream buffer = console.bufferedRawOut();
+        print.accept(new V3Output(console, buffer, format));
+        buffer.flush();
     }
 
     Format format() {
@@ -81,8 +92,8 @@ final class V3Output {
 
     /** Prints raw bytes without decoding them. */
     void line(byte[] line) {
-        console.rawOut().write(line, 0, line.length);
-        console.rawOut().println();
+        rawOut.write(line, 0, line.length);
+        rawOut.println();
     }
 
     /** Prints one line in the {@code -w fields} format. */
@@ -111,11 +122,11 @@ final class V3Output {
     }
 
     void json(JsonObject object) {
-        console.rawOut().println(object.toString());
+        rawOut.println(object.toString());
     }
 
     void json(List<JsonObject> objects) {
-        console.rawOut().println(JsonStyle.GO.write(objects));
+        rawOut.println(JsonStyle.GO.write(objects));
     }
 
     /**

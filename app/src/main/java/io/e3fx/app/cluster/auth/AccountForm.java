@@ -46,6 +46,12 @@ record AccountForm(
         roles = Set.copyOf(roles);
     }
 
+    /** Returns a grant of what its preview shows. A failed attempt may have revoked the access that it adds to. */
+    AccountForm asPreviewed(Role shown) {
+        Permission granted = new Grant(shown, permission.orElseThrow(), replaces).granted();
+        return new AccountForm(name, password, confirmation, roles, Optional.of(granted), replaces);
+    }
+
     /** Returns the first validation error, if any. */
     Optional<Violation> validate(Action action, Accounts accounts) {
         return switch (action) {

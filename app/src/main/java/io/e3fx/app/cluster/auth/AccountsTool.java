@@ -205,9 +205,10 @@ public final class AccountsTool implements Tool {
             } else {
                 // These actions rewrite a user or a permission, which may have changed since the last poll.
                 boolean rewrites = action == Action.ENABLE || action == Action.GRANT;
+                AccountForm confirmed = action == Action.GRANT ? input.asPreviewed(selection.role()) : input;
                 sent.send(
                         accounts,
-                        input.changes(action, rewrites ? selection.withAccounts(accounts.read()) : selection));
+                        confirmed.changes(action, rewrites ? selection.withAccounts(accounts.read()) : selection));
             }
         } catch (ClusterException e) {
             String problem = page.text("accounts.ENABLE.unconfirmed", String.valueOf(e.getMessage()));

@@ -44,7 +44,7 @@ record Grant(Role role, Permission wanted, boolean replaces) {
         return changes().stream().anyMatch(AccountChange.RevokePermission.class::isInstance);
     }
 
-    private Permission granted() {
+    Permission granted() {
         return isNarrower() && !replaces ? new Permission(wanted.keys(), Access.READ_WRITE) : wanted;
     }
 

@@ -10,7 +10,10 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.json.JsonObject;
+import io.e3fx.node.v3.ByteString;
+import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.V3AuthChange;
+import io.e3fx.node.v3.V3Permission;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import java.nio.file.Files;
@@ -122,6 +125,28 @@ class AccessPageTest extends KitWindow {
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#dialog-action");
         driver.expect("both kinds of access", () -> driver.shows("Read and write"));
+    }
+
+    @Test
+    void grantThatIsRepeatedAfterItsRevokeGivesTheAccessOfItsPreview() {
+        cluster.addUser("admin");
+        var sameStart = new KeyRange(ByteString.of("/shop/"), ByteString.of("/shop/a"));
+        cluster.commit(new V3AuthChange.GrantPermission("admin", new V3Permission(V3Permission.Type.READ, sameStart)));
+        cluster.grant("admin", V3Permission.Type.READ, "/shop/");
+        openAsRoot(access(ApiVersion.V3));
+        driver.click("#accounts-roles");
+        driver.click("#accounts-GRANT");
+        driver.type("/shop/\t");
+        driver.press(KeyCode.DOWN);
+        driver.press(KeyCode.DOWN);
+        assertThat(driver.texts()).contains("Write", "Read and write: Prefix /shop/");
+        cluster.traffic().dropNextResponse(SentRequest.named("RoleRevokePermission"));
+        driver.click("#dialog-action");
+        driver.expect("the failure", () -> driver.showsPartly("may have been applied"));
+
+        driver.click("#dialog-action");
+
+        expectLine("GRANT_PERMISSION", "admin: read and write /shop/ (prefix)", "APPLIED");
     }
 
     @Test

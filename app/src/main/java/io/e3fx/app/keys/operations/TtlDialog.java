@@ -11,6 +11,7 @@ import io.e3fx.app.ui.WriteGate;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.tree.TtlRun;
 import io.e3fx.keyspace.tree.TtlRun.Change;
 import io.e3fx.keyspace.tree.TtlRun.Notice;
 import java.util.List;
@@ -64,7 +65,10 @@ final class TtlDialog {
                 : TtlText.parse(time.getText())
                         .map(typed -> extend.isSelected() ? new Change.Extend(typed) : new Change.To(typed));
 
-        Label oneLease = Nodes.paragraph(texts.get("ttl.dialog.oneLease"), "dialog-sentence");
+        String leases = paths.size() > TtlRun.MAX_KEYS_PER_LEASE
+                ? texts.get("ttl.dialog.severalLeases", TtlRun.MAX_KEYS_PER_LEASE)
+                : texts.get("ttl.dialog.oneLease");
+        Label oneLease = Nodes.paragraph(leases, "dialog-sentence");
         Nodes.show(oneLease, paths.size() > 1 && !hasSilentRefresh);
         oneLease.disableProperty().bind(set.selectedProperty().not());
         Label notAtomic = Nodes.paragraph(texts.get("plan.notAtomic"), "dialog-sentence");

@@ -35,7 +35,7 @@ public final class TtlRun implements Job {
 
     /** The TTL change to apply. Immutable. */
     public sealed interface Change {
-        /** Sets the TTL, counting from now. v3 keys get one lease, so that they expire together. */
+        /** Sets the TTL, counting from now. Up to {@link #MAX_KEYS_PER_LEASE} v3 keys share a lease, and expire together. */
         record To(Duration ttl) implements Change {}
 
         /** Extends the remaining TTL. Keys without a TTL are skipped, and those that share a lease get one new lease. */
@@ -56,8 +56,11 @@ public final class TtlRun implements Job {
 
     private static final int BATCH_KEYS = 4096;
 
-    /** The {@linkplain TtlRequests#setShared group} of all keys of a run. */
-    private static final long ALL_KEYS = 0;
+    /**
+     * For each put of a user other than root, etcd checks all keys of the lease, and delays other writes meanwhile.
+     * Kubernetes has the same limit.
+     */
+    public static final int MAX_KEYS_PER_LEASE = 1000;
 
     private final KeyAccess keys;
     private final List<TreePath> targets;
@@ -93,7 +96,9 @@ public final class TtlRun implements Job {
         } else {
             List<Stored> nodes = read(targets, task);
             task.apply(
-                    nodes.stream().map(node -> Mutation.Group.of(request(node))).toList(),
+                    nodes.stream()
+                            .map(node -> Mutation.Group.of(request(node, 0)))
+                            .toList(),
                     failed -> task.fail(MutationTask.failure(failed, Optional.of(nodes.get(failed.groupIndex())))));
         }
         TaskReport report = task.report();
@@ -111,9 +116,11 @@ public final class TtlRun implements Job {
     }
 
     private void log(LoggedRun run, MutationTask task) {
+        int position = 0;
         for (int from = 0; from < targets.size() && !task.shouldStop(); from += BATCH_KEYS) {
             for (Stored node : read(targets.subList(from, Math.min(targets.size(), from + BATCH_KEYS)), task)) {
-                run.add(Step.of(new Step.Edit(request(node), Optional.of((KeyEntry) node))));
+                run.add(Step.of(new Step.Edit(request(node, position), Optional.of((KeyEntry) node))));
+                position++;
             }
         }
     }
@@ -174,9 +181,10 @@ public final class TtlRun implements Job {
                 : Optional.empty();
     }
 
-    private Write request(Stored node) {
+    /** The position among the keys of the run decides with which of them a v3 key shares a new TTL. */
+    private Write request(Stored node, int position) {
         return switch (change) {
-            case Change.To(Duration ttl) -> ttlWrite(node, ALL_KEYS, ttl);
+            case Change.To(Duration ttl) -> ttlWrite(node, position / MAX_KEYS_PER_LEASE, ttl);
             case Change.Extend(Duration more) ->
                 ttlWrite(
                         node,

@@ -280,6 +280,20 @@ class LoggedRunTest {
     }
 
     @Test
+    void newTtlPutsAtMostAThousandKeysOnALease() {
+        List<String> names = IntStream.range(0, 2001).mapToObj(i -> "/b/" + i).toList();
+        names.forEach(name -> keys.cluster().put(name, ""));
+
+        TaskReport report = changeTtl(new TtlRun.Change.To(Duration.ofHours(2)), names.stream());
+
+        assertThat(report.isAllDone()).isTrue();
+        assertThat(names.stream().collect(Collectors.groupingBy(this::lease, Collectors.counting())))
+                .doesNotContainKey(0L)
+                .values()
+                .containsExactlyInAnyOrder(1000L, 1000L, 1L);
+    }
+
+    @Test
     void laterTtlChangeOfOneKeyLeavesTheOthersOnTheirLease() {
         setTtlOfAll();
         long shared = lease("/a/0");

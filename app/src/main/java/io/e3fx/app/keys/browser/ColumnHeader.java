@@ -69,6 +69,16 @@ final class ColumnHeader extends HBox {
         getChildren().addAll(Nodes.grow(names), aboveBar);
     }
 
+    /**
+     * Marks all ancestors first. The scroll bar's width changes during a layout, and an ordinary request then ends at an
+     * ancestor that is being laid out. JavaFX would never lay out this header or the table beside it again.
+     */
+    @Override
+    public void requestLayout() {
+        setNeedsLayout(true);
+        super.requestLayout();
+    }
+
     /** The sortable columns from left to right. */
     List<TableOrder.By> sortable() {
         List<TableOrder.By> all = new ArrayList<>(List.of(TableOrder.Property.values()));

@@ -100,6 +100,24 @@ class AllLevelsWindowTest extends EditorWindow {
     }
 
     @Test
+    void staysLiveAfterItsScrollBarHasReturnedUnchanged() {
+        for (int i = 0; i < 40; i++) {
+            keys.put("/shop/k" + i, "1");
+        }
+        showAllLevels(ApiVersion.V3);
+        driver.click("#directory-allLevels");
+        var slow = keys.traffic().holdResponses();
+        driver.click("#directory-allLevels");
+        driver.expect("no rows yet", () -> names().isEmpty());
+        slow.release();
+        driver.expect("the rows", () -> !names().isEmpty());
+
+        keys.put("/shop/a", "1");
+
+        driver.expect("the new row", () -> names().getFirst().equals("a"));
+    }
+
+    @Test
     void opensARowAndComesBackToIt() {
         List.of("/shop/a/b", "/shop/a/b/c", "/shop/z").forEach(key -> keys.put(key, "of " + key));
         showAllLevels(ApiVersion.V3);

@@ -97,8 +97,11 @@ record LineTexts(Texts texts, char separator, boolean isLocal) {
     }
 
     private static boolean hasSeveralKeys(ChangeRecord change) {
-        return !change.isKeyInSubject()
-                && (change.keys().count() > 1 || !change.keys().namesAll());
+        boolean hasOnlyDirectories = change.isV2() && change.keyCount() == 0;
+        if (change.isKeyInSubject() || (hasOnlyDirectories && !change.subject().isEmpty())) {
+            return false;
+        }
+        return change.keys().count() > 1 || !change.keys().namesAll();
     }
 
     /** The stored subject is in the language of its time, so commands are worded again. */

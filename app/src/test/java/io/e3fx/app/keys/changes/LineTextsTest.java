@@ -65,6 +65,20 @@ class LineTextsTest {
     }
 
     @Test
+    void v2DirectoriesAreNotCountedAsKeys() {
+        WrittenKeys directories = WrittenKeys.of(List.of(
+                KeyWrite.of(Key.of("/q/sub"), EventType.DELETE, 7), KeyWrite.of(Key.of("/q"), EventType.DELETE, 8)));
+        ChangeResult result =
+                new ChangeResult(Outcome.APPLIED, 0, LeftKeys.NONE, directories, Optional.of("/q"), false, List.of());
+        ChangeRecord change = ChangeRecord.begun(
+                        ChangeId.random(), Instant.EPOCH, "", ApiVersion.V2, ChangeKind.DELETE, "/q")
+                .completed(result, Optional.empty(), '/');
+
+        assertThat(texts.target(change)).isEqualTo("/q");
+        assertThat(texts.copied(change, "Applied")).endsWith("Delete (v2)  /q  Applied  index 8");
+    }
+
+    @Test
     void commandThatWasLoggedInEnglishIsShownInChinese() {
         List<ClusterCommand> commands = List.of(new ClusterCommand.Kill("etcd1"));
         ChangeResult result = ChangeResult.of(Outcome.APPLIED).naming("etcd1: Kill", CommandNames.logged(commands));

@@ -121,6 +121,7 @@ class Pictures {
         awaitMembers();
         loadSamples();
         put(DATABASE, value().replace("\"max\": 32", "\"max\": 64"));
+        driver.openDetails();
         driver.await("the recent history", () -> driver.showsPartly("32 → 64"));
         picture("key");
         assertThat(screenshots.problems()).isEmpty();

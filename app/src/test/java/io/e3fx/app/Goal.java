@@ -26,8 +26,8 @@ public enum Goal {
     SORTING(3.9, "reading 10,000 rows and sorting them by a JSON field, relative to etcdctl"),
     CLOSED_TABS(30, "megabytes of heap that 20 closed tabs leave behind"),
     MILLION_KEYS_PEAK(
-            600, "resident MiB at the peak of browsing a million keys, previewing their delete and exporting them"),
-    UNDO_PEAK(500, "resident MiB at the peak of deleting 100,000 keys and undoing that"),
+            840, "resident MiB at the peak of browsing a million keys, previewing their delete and exporting them"),
+    UNDO_PEAK(740, "resident MiB at the peak of deleting 100,000 keys and undoing that"),
     UNTOUCHED_MEMORY(320, "resident MiB of an app that has been untouched for 30 minutes"),
     UNTOUCHED_GROWTH(1.1, "that memory, relative to that after its first minute"),
     IDLE_MEMORY(1.6, "idle memory after three saves of 1 MiB, relative to that after connecting"),

@@ -9,6 +9,8 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deleting a v2 directory takes only the keys that the user has seen. */
 class V2DeleteWindowTest extends KitWindow {
@@ -67,10 +69,11 @@ class V2DeleteWindowTest extends KitWindow {
         assertThat(exists("/queue/a")).isTrue();
     }
 
-    @Test
-    void directoryWithANameThatIsNotUtf8CanBeDeletedAsAWhole() {
+    @ParameterizedTest
+    @ValueSource(strings = {"value=done", "dir=true"})
+    void directoryWithANameThatIsNotUtf8CanBeDeletedAsAWhole(String form) {
         // etcd lists such a name with U+FFFD, and then finds no key of that name.
-        cluster.http("PUT", "/v2/keys/queue/%EF%BF%BD", "value=done");
+        cluster.http("PUT", "/v2/keys/queue/%EF%BF%BD", form);
         openQueue();
         driver.choose(AppCommand.DELETE);
         driver.expect("the reason", () -> driver.showsPartly("may not be valid UTF-8"));

@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds the keys that a delete would remove from the key tree. It reads their values too, because etcd does not report
@@ -179,8 +180,8 @@ public final class DeleteCounter {
                 .map(DirectoryNode::path)
                 .filter(path -> !path.isRoot())
                 .toList();
-        Optional<Key> lostName = inside.stream()
-                .map(KeyEntry::key)
+        Optional<Key> lostName = Stream.concat(
+                        inside.stream().map(KeyEntry::key), directories.stream().map(TreePath::key))
                 .filter(key -> LostBytes.areIn(key.bytes()))
                 .findFirst();
         if (lostName.isPresent()) {

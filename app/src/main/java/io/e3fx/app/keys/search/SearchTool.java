@@ -382,8 +382,10 @@ public final class SearchTool {
         Bytes typed = Bytes.parse(text);
         Optional<Hit> exact =
                 hits.stream().filter(hit -> hit.key().bytes().equals(typed)).findFirst();
-        boolean isMissingPath =
-                hits.isEmpty() && form.input().inNames().prefix(separator).isPresent();
+        boolean searchesNames = form.input().place() != Query.Place.VALUES;
+        boolean isMissingPath = hits.isEmpty()
+                && searchesNames
+                && form.input().inNames().prefix(separator).isPresent();
         boolean isDirectory = model.resultsProperty().get().isByPrefix() && text.endsWith(String.valueOf(separator));
         if (isMissingPath || (isDirectory && exact.isEmpty())) {
             openAwaited(() -> reveal(page.cluster().session().access().path(text)));

@@ -217,6 +217,20 @@ class RecentSearchWindowTest extends KitWindow {
     }
 
     @Test
+    void enterOpensNoPathIfOnlyValuesAreSearched() {
+        driver.choose(SearchTool.OPEN);
+        type("/app/three");
+        driver.click("#search-options");
+        driver.robot().clickOn("Search in").clickOn("Values");
+        driver.expect("no value", () -> driver.shows("No matches in 3 keys."));
+
+        driver.click("#search-words");
+        driver.press(KeyCode.ENTER);
+
+        assertThat(driver.shows("Create key\u2026")).isFalse();
+    }
+
+    @Test
     void storesNoSearch() throws Throwable {
         driver.choose(SearchTool.OPEN);
         type("s3cret");

@@ -13,6 +13,8 @@ import io.e3fx.app.session.changes.OpenChange;
 import io.e3fx.app.session.connection.Ownership;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.Key;
+import io.e3fx.keyspace.run.Pass;
+import io.e3fx.keyspace.run.RunSummary;
 import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
@@ -123,10 +125,17 @@ final class ChangesViewModel {
 
     private ChangeRecord unrecorded(LoggedEntry entry) {
         TaskLabel label = entry.label();
-        ChangeResult result =
-                ChangeResult.of(ChangeResult.outcome(entry.summary().report()));
+        ChangeResult result = ChangeResult.of(firstOutcome(entry.summary()));
         return begun(entry.change(), entry.at(), ChangeKind.of(label.activity()), label.subject())
                 .completed(result, Optional.empty(), page.session().access().separator());
+    }
+
+    /** A summary reports only its latest pass, which may be an undo. */
+    private static ChangeResult.Outcome firstOutcome(RunSummary summary) {
+        if (summary.pass() == Pass.APPLY) {
+            return ChangeResult.outcome(summary.report());
+        }
+        return summary.isAllChanged() ? ChangeResult.Outcome.APPLIED : ChangeResult.Outcome.PARTIAL;
     }
 
     private ChangeRow row(ChangeRecord change) {

@@ -13,6 +13,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.testkit.TestCluster;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
+import javafx.scene.input.Clipboard;
 import org.junit.jupiter.api.Test;
 
 /** The undo history outlives a new connection of its tab, but only with the same cluster. */
@@ -70,6 +71,26 @@ class KeptHistoryWindowTest extends KitWindow {
 
         driver.expect("its row", () -> driver.isUsable("#changes-undoRow"));
         assertThat(driver.shows("Unknown")).isFalse();
+    }
+
+    @Test
+    void aPartialUndoDoesNotMakeThatTaskPartlyApplied() {
+        put("/d/a", "1");
+        put("/d/b", "2");
+        connect();
+        deleteDirectory();
+        reopen(access -> access.withEndpoints(Endpoint.parseList(cluster.url() + ",127.0.0.1:1")));
+        driver.requireLive(ApiVersion.V3);
+        put("/d/a", "other");
+        driver.open("changes");
+        driver.click("#changes-undoRow");
+        confirm();
+        driver.expect("its state", () -> driver.shows("Partly undone"));
+
+        driver.click("Copy list");
+
+        assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
+                .contains("Delete  /d  Applied");
     }
 
     @Test

@@ -59,6 +59,11 @@ public record RunSummary(
         return count(state -> state != StepState.PENDING && state != StepState.SKIPPED);
     }
 
+    /** Whether the first pass has left no key out. */
+    public boolean isAllChanged() {
+        return skippedCount == 0 && changedCount() == count(_ -> true);
+    }
+
     /** The number of edits in each step: two in a move, and otherwise one. */
     public int editsPerStep() {
         return counts.stream().anyMatch(count -> count.kind() == Step.Kind.MOVE || count.kind() == Step.Kind.MOVE_OVER)

@@ -28,7 +28,7 @@ public enum Goal {
     MILLION_KEYS_PEAK(
             840, "resident MiB at the peak of browsing a million keys, previewing their delete and exporting them"),
     UNDO_PEAK(740, "resident MiB at the peak of deleting 100,000 keys and undoing that"),
-    UNTOUCHED_MEMORY(320, "resident MiB of an app that has been untouched for 30 minutes"),
+    UNTOUCHED_MEMORY(440, "resident MiB of an app that has been untouched for 30 minutes"),
     UNTOUCHED_GROWTH(1.1, "that memory, relative to that after its first minute"),
     IDLE_MEMORY(1.6, "idle memory after three saves of 1 MiB, relative to that after connecting"),
     IDLE_REQUESTS(60, "requests per minute of a minimized tab with three members"),

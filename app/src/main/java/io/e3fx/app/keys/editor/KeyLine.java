@@ -23,6 +23,7 @@ import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
+import javafx.scene.control.OverrunStyle;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
@@ -43,6 +44,10 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
     private final boolean isSnapshot;
     private final ValuePane.Parts parts;
     private final LineEndingMenu lineEndings;
+
+    /** Names a directory, because the line could be taken for that of the row that is selected in its table. */
+    private final Label directory = Nodes.truncating(Nodes.label("", "footer-text"));
+
     private final Label modified;
     private final Label created;
     private final ToggleButton ttl = new ToggleButton("", Icon.CHEVRON_DOWN.view());
@@ -83,6 +88,7 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
         texts = context.texts();
         parts = value.parts();
         lineEndings = new LineEndingMenu(texts, value::changeLineEndings);
+        directory.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
         modified = revisionLabel("modified", "details.modifiedIndex");
         created = revisionLabel("created", "details.createdIndex");
         countdown = new TtlCountdown(ttlContext, texts, context.background());
@@ -96,6 +102,7 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
                 parts.validity(),
                 parts.size(),
                 lineEndings,
+                directory,
                 modified,
                 created,
                 ttl,
@@ -199,9 +206,10 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
         setBottom(row);
         if (!node.equals(shownNode)) {
             shownNode = node;
-            node.ifPresent(this::showRevisions);
+            node.ifPresent(this::showNode);
             node.ifPresent(countdown::show);
         }
+        directory.setManaged(!isKey);
         boolean hasRevisions = node.filter(now -> now.createRevision() > 0).isPresent();
         modified.setManaged(hasRevisions);
         created.setManaged(hasRevisions);
@@ -217,7 +225,11 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
         row.setOptional(optionalParts(expires, showDraft(state)));
     }
 
-    private void showRevisions(KeyNode node) {
+    private void showNode(KeyNode node) {
+        directory.setText(
+                node instanceof KeyRow
+                        ? ""
+                        : texts.get("editor.directory", node.path().toString()));
         modified.setText(texts.get("editor.modified", Texts.number(node.modRevision())));
         created.setText(texts.get("editor.created", Texts.number(node.createRevision())));
     }

@@ -59,6 +59,22 @@ class KeyLineWindowTest extends EditorWindow {
     }
 
     @Test
+    void namesTheV2DirectoryWhoseTtlItChangesWhileARowIsSelected() {
+        cluster.http("PUT", "/v2/keys/jobs?dir=true&ttl=3000", "");
+        cluster.http("PUT", "/v2/keys/jobs/first?value=waiting", "");
+        openPage(ApiVersion.V2);
+        driver.reveal("/jobs");
+        driver.expect("the table", () -> driver.isUsable("#directory-table") && driver.shows("waiting"));
+        driver.click("waiting");
+        driver.openTtl();
+        assertThat(driver.shows("Directory /jobs")).isTrue();
+
+        driver.reveal("/jobs/first");
+        driver.expect("the key", () -> driver.shows("No expiry"));
+        assertThat(driver.showsPartly("Directory /")).isFalse();
+    }
+
+    @Test
     void dropsCreatedFirstAndNeverTheTtlOrTheLineEnding() {
         cluster.put("/a", "{\r\n  \"a\": 1\r\n}", cluster.grantLease(Duration.ofMinutes(50)));
         connect();

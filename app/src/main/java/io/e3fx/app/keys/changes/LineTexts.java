@@ -152,7 +152,17 @@ record LineTexts(Texts texts, char separator, boolean isLocal) {
         String names = namesAll
                 ? names(keys.named())
                 : names(keys.named().stream().limit(FEW).toList()) + " " + more(keys);
-        return fields(text("counted", count(change), names.strip()), change.subject());
+        boolean namesDirectories = change.isV2() && count(change) < keys.count() && hasParent(keys.named());
+        String message = namesDirectories ? "countedWithDirectories" : "counted";
+        return fields(text(message, count(change), names.strip()), change.subject());
+    }
+
+    /** Whether one of these v2 names is the directory of another. */
+    private static boolean hasParent(List<Key> names) {
+        List<TreePath> paths = names.stream()
+                .map(key -> TreePath.of(key.bytes(), TreePath.SLASH))
+                .toList();
+        return paths.stream().map(TreePath::parent).anyMatch(paths::contains);
     }
 
     private static String fields(String... fields) {

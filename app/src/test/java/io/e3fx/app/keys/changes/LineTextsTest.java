@@ -79,6 +79,19 @@ class LineTextsTest {
     }
 
     @Test
+    void ticketSaysThatItNamesV2DirectoriesBesideTheCountedKeys() {
+        WrittenKeys written = WrittenKeys.of(List.of(
+                KeyWrite.of(Key.of("/q/a"), EventType.DELETE, 7), KeyWrite.of(Key.of("/q"), EventType.DELETE, 8)));
+        ChangeResult result =
+                new ChangeResult(Outcome.APPLIED, 1, LeftKeys.NONE, written, Optional.of("/q"), false, List.of());
+        ChangeRecord change = ChangeRecord.begun(
+                        ChangeId.random(), Instant.EPOCH, "", ApiVersion.V2, ChangeKind.DELETE, "/q")
+                .completed(result, Optional.empty(), '/');
+
+        assertThat(texts.copied(change, "Applied")).contains("1 key, and directories: /q, /q/a");
+    }
+
+    @Test
     void commandThatWasLoggedInEnglishIsShownInChinese() {
         List<ClusterCommand> commands = List.of(new ClusterCommand.Kill("etcd1"));
         ChangeResult result = ChangeResult.of(Outcome.APPLIED).naming("etcd1: Kill", CommandNames.logged(commands));

@@ -292,7 +292,10 @@ public final class Workspace extends BorderPane implements AutoCloseable {
      * was rolled back. Do not call this method from a status listener, because it may remove such listeners.
      */
     public void recover() {
-        recovery.check(cluster.statusProperty().get());
+        // Once its local cluster has started, a covered page gets the stored password without a prompt.
+        if (!isCovered()) {
+            recovery.check(cluster.statusProperty().get());
+        }
     }
 
     @Override

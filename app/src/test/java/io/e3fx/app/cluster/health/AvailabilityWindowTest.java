@@ -6,6 +6,7 @@ import io.e3fx.app.KitWindow;
 import io.e3fx.app.keys.changes.ChangesTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.shell.workspace.ClusterPages;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.auth.Accounts;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Pane;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +74,23 @@ class AvailabilityWindowTest extends KitWindow {
         assertThat(enabledWrites()).isEmpty();
         driver.press(KeyCode.SHORTCUT, KeyCode.N);
         driver.expect("the reason", () -> driver.showsToast("Sign in first"));
+    }
+
+    /** A local cluster that restarts with auth rejects the old page, which is replaced once the start has ended. */
+    @Test
+    void pageBehindTheProgressOfAStartAsksForNoPassword() {
+        open(access(ApiVersion.V3));
+        ClusterPages pages =
+                driver.robot().lookup(ClusterPages.class::isInstance).query();
+        driver.robot().interact(() -> pages.cover(new Pane()));
+
+        cluster.enableAuth();
+        driver.advance(Duration.ofSeconds(15));
+        assertThat(driver.isUsable("#accounts-password")).isFalse();
+
+        driver.robot().interact(pages::uncover);
+        driver.advance(Duration.ofSeconds(2));
+        driver.expect("the prompt", () -> driver.isUsable("#accounts-password"));
     }
 
     @Test

@@ -35,11 +35,16 @@ final class RecentSearches {
             tentative = Optional.empty();
             return;
         }
-        String text = entry.input().text();
-        if (tentative.filter(step -> !text.startsWith(step.input().text())).isPresent()) {
+        if (tentative.filter(step -> !refines(entry.input(), step.input())).isPresent()) {
             settle();
         }
         tentative = Optional.of(entry);
+    }
+
+    /** A user who returns to names has finished with the search of values. */
+    private static boolean refines(SearchInput next, SearchInput step) {
+        boolean returnsToNames = next.place() == Query.Place.NAMES && step.place() != Query.Place.NAMES;
+        return next.text().startsWith(step.text()) && !returnsToNames;
     }
 
     /** Keeps the tentative search for good, because the user has finished with it. */

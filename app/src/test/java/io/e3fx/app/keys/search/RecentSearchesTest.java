@@ -31,13 +31,25 @@ class RecentSearchesTest {
         assertThat(recent.list()).containsExactly(search("web2"), search("web"), search("db1"));
     }
 
+    @Test
+    void keepsAValueSearchThatReturnsToNames() {
+        RecentSearches.Entry inValues = search("db", Query.Place.NAMES_AND_VALUES);
+        recent.addTentative(inValues);
+        recent.addTentative(search("db"));
+        assertThat(recent.list()).containsExactly(search("db"), inValues);
+    }
+
     private static RecentSearches.Entry search(String text) {
+        return search(text, Query.Place.NAMES);
+    }
+
+    private static RecentSearches.Entry search(String text, Query.Place place) {
         var input = new SearchInput(
                 TreePath.ROOT,
                 text,
                 TimedPattern.Case.IGNORED,
                 TimedPattern.Kind.WORDS,
-                Query.Place.NAMES,
+                place,
                 SearchInput.Choices.ANY);
         return new RecentSearches.Entry(input, Hit.Order.KEY);
     }

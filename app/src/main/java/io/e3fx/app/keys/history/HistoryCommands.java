@@ -40,7 +40,9 @@ public final class HistoryCommands {
      * displayed.
      */
     public void register(CommandTable table, BorderPane keysPage, Consumer<Link> follow) {
-        RevisionBar bar = new RevisionBar(travel, table, page.context().texts(), new LaterChange(page, table), follow);
+        Optional<Consumer<Link>> toEvents = page.session().isSnapshot() ? Optional.empty() : Optional.of(follow);
+        RevisionBar bar =
+                new RevisionBar(travel, table, page.context().texts(), new LaterChange(page, table), toEvents);
         ObservableValue<Boolean> isPast = cluster.sourceProperty().map(KeySource::isPast);
         page.scope().watch(isPast, isShown -> {
             boolean hadFocus = bar.isFocusWithin();

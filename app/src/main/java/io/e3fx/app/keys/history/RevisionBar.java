@@ -11,11 +11,13 @@ import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.WrappingRow;
 import io.e3fx.icons.Icon;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.Slider;
 import javafx.scene.control.TextField;
 import javafx.scene.control.Tooltip;
@@ -36,12 +38,17 @@ final class RevisionBar extends VBox {
     private final Label message = Nodes.paragraph("");
     private final Button searchFurther;
     private final Button oldest;
-    private final Hyperlink changedAt = new Hyperlink();
+    private final Labeled changedAt;
     private long shownRevision;
     private boolean isUpdating;
 
+    /** {@code follow} is absent if the page has no Events pane. */
     RevisionBar(
-            TimeTravelViewModel model, CommandTable commands, Texts texts, Node laterChange, Consumer<Link> follow) {
+            TimeTravelViewModel model,
+            CommandTable commands,
+            Texts texts,
+            Node laterChange,
+            Optional<Consumer<Link>> follow) {
         this.commands = commands;
         ui = new Controls(texts, "revision");
         setId("revision-bar");
@@ -83,16 +90,22 @@ final class RevisionBar extends VBox {
         Button deleted = button("deleted", AppCommand.DELETED);
         HBox changes = new WrappingRow(
                 "control-group", message, ui.id("further", searchFurther), oldest, Nodes.spacer(), deleted, restore);
+        changedAt = follow.map(open -> eventsLink(model, open)).orElseGet(Label::new);
         ui.id("changes", changedAt).setMnemonicParsing(false);
         changedAt.setMinWidth(0);
         changedAt.setTooltip(new Tooltip());
-        changedAt.setOnAction(_ -> {
-            changedAt.setVisited(false);
-            follow.accept(new Link.RevisionEvents(model.stateProperty().get().revision()));
-        });
         getChildren().addAll(position, changes, Nodes.row("control-group", changedAt, laterChange));
         Nodes.onKey(this, KeyCode.ESCAPE, leave::fire);
         model.stateProperty().subscribe(this::show);
+    }
+
+    private static Labeled eventsLink(TimeTravelViewModel model, Consumer<Link> follow) {
+        Hyperlink link = new Hyperlink();
+        link.setOnAction(_ -> {
+            link.setVisited(false);
+            follow.accept(new Link.RevisionEvents(model.stateProperty().get().revision()));
+        });
+        return link;
     }
 
     void focus() {

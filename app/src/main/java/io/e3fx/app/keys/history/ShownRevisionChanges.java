@@ -79,7 +79,8 @@ final class ShownRevisionChanges {
 
     /** Returns the text of the link to the revision's events; empty if no revision is shown. */
     String text() {
-        if (revision == 0) {
+        // A snapshot has no Events pane that could read unknown changes.
+        if (revision == 0 || (changes.isEmpty() && page.session().isSnapshot())) {
             return "";
         }
         return changes.map(known -> RevisionTexts.describe(

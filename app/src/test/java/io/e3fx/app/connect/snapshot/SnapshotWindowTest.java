@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 
@@ -192,6 +193,28 @@ class SnapshotWindowTest extends KitWindow {
         driver.click("#dialog-action");
         driver.expect("the preview", () -> driver.shows("From") && driver.shows("Restore keys"));
         closeDialog();
+    }
+
+    @Test
+    void timeTravelOffersNoEventsInASnapshot() throws Exception {
+        while (cluster.revision() < 3_000) {
+            put("/noise", "");
+        }
+        Path backup = home.resolve("backup.db");
+        KitSnapshots.save(cluster, backup);
+        connect();
+        openSnapshot(backup);
+        driver.choose(AppCommand.BROWSE_REVISION);
+        driver.expect("the newest change", () -> driver.shows("Revision 3,000 changed /noise"));
+        assertThat(FxExtension.onFx(() -> driver.usable("#revision-changes").orElseThrow()))
+                .isInstanceOf(Label.class);
+
+        driver.enter("#revision", "8");
+        driver.press(KeyCode.ENTER);
+        driver.advance(Duration.ofSeconds(3));
+
+        assertThat(driver.shows("2,992 revisions ago")).isTrue();
+        assertThat(driver.showsPartly("Show what revision")).isFalse();
     }
 
     @Test

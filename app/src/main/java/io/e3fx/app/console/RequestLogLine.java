@@ -128,7 +128,7 @@ final class RequestLogLine {
                         operations((Message) operation, ran.getResponses(i).getResponseTxn()));
             }
         }
-        return operations;
+        return List.copyOf(operations);
     }
 
     private String describe(Executed request, boolean withKeys) {

@@ -3,6 +3,7 @@ package io.e3fx.app.format;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -233,7 +234,7 @@ final class ElementPairing {
                 return Map.of();
             }
         }
-        return indexes;
+        return Collections.unmodifiableMap(indexes);
     }
 
     /** Pairs similar elements that share a distinctive field with each other, and with no third element. */

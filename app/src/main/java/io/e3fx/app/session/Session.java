@@ -280,7 +280,7 @@ public final class Session implements KeyspaceSession, RawRequests {
             }
             indexes.add(member.raftIndex().getAsLong());
         }
-        return indexes;
+        return List.copyOf(indexes);
     }
 
     /** Resumes or pauses the poll of the members. */

@@ -77,7 +77,7 @@ public final class UserCommand {
             // all of them would change the meaning of a command such as "cmd /c a && b".
             words.replaceAll(word -> word.contains("\"") ? WindowsCommandLine.quote(word) : word);
             words.addFirst(program);
-            return words;
+            return List.copyOf(words);
         }
         words.addFirst(program);
         String line = words.stream().map(UserCommand::quoteForBatch).collect(Collectors.joining(" "));

@@ -270,7 +270,7 @@ public final class DamagedDatabase implements Closeable {
                 holes.add(new Revisions(Buckets.revision(entry.key()), Buckets.revision(entry.key())));
             }
         });
-        return holes;
+        return List.copyOf(holes);
     }
 
     private static long revisionBefore(byte[] key) throws SnapshotException {

@@ -1,6 +1,7 @@
 package io.e3fx.node.v3;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -121,7 +122,7 @@ public record Keyspace(
                 found.add(version);
             }
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /**

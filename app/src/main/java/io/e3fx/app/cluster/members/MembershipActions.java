@@ -125,7 +125,7 @@ public final class MembershipActions {
                 items.add(item);
             }
         }
-        return items;
+        return List.copyOf(items);
     }
 
     private Stream<PaletteAction> offers(Predicate<ObservedMember> filter) {

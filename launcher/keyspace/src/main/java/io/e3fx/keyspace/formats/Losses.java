@@ -94,7 +94,7 @@ public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
         if (all.size() < count(loss)) {
             all.add(texts.get("loss.more", count(loss) - all.size()));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     /** Gathers losses. Confined to one thread. */

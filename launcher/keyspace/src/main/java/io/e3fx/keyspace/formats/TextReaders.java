@@ -125,7 +125,7 @@ public final class TextReaders {
         if (formats.equals(List.of(YAML)) && contains(ASSIGNMENT_BELOW_HEADING)) {
             formats.add(ENV);
         }
-        return formats;
+        return List.copyOf(formats);
     }
 
     private List<TextFormat> settingsFormats() {

@@ -288,7 +288,7 @@ public final class UpReport implements ClusterListener {
                     + shell.line(NodeCommand.of(NodeRuntime.find(), cluster.layout(), member)
                             .arguments()));
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     /** Reports alarms and a full disk when they appear, and when they are gone. */

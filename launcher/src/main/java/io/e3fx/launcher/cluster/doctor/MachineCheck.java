@@ -211,14 +211,14 @@ public final class MachineCheck {
             List<MachineFinding> findings = new ArrayList<>();
             ClusterSpec.defaultPorts()
                     .forEach((member, wanted) -> findings.addAll(checkNewPorts(member, wanted, otherPorts)));
-            return findings;
+            return List.copyOf(findings);
         }
         try {
             List<MachineFinding> findings = new ArrayList<>();
             for (ClusterStatus.ObservedMember observed : cluster.readStatus().members()) {
                 findings.addAll(checkMemberPorts(observed));
             }
-            return findings;
+            return List.copyOf(findings);
         } catch (ClusterException e) {
             return List.of(MachineFinding.fail(
                     "ports", String.valueOf(e.getMessage()), "Or start over: e3fx reset " + cluster.name()));
@@ -280,7 +280,7 @@ public final class MachineCheck {
                 findings.add(new MachineFinding(check, verdict, what, Optional.ofNullable(remedies.get(port))));
             }
         }
-        return findings;
+        return List.copyOf(findings);
     }
 
     private String holder(int port) {

@@ -4,6 +4,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.v3.rpc.ByteRange;
 import io.e3fx.messages.KeyValue;
 import io.e3fx.messages.RangeResponse;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -54,7 +55,7 @@ final class ReadAhead {
         read(page);
         expected.remove(first);
         page.keySet().forEach(expected::remove);
-        return page;
+        return Collections.unmodifiableMap(page);
     }
 
     private long count(ByteRange range) throws EtcdException, InterruptedException {

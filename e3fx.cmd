@@ -54,7 +54,7 @@ rem Each build runs from its own directory, so a rebuild never overwrites jars t
 setlocal
 where mvn >nul 2>nul
 if errorlevel 1 (
-  echo e3fx: building e3fx requires Maven 3.8 or newer, but mvn is not in the PATH: install Maven 1>&2
+  echo e3fx: building e3fx requires Maven 3.10 or newer, but mvn is not in the PATH: install Maven 1>&2
   exit /b 1
 )
 if not exist "%_E3FX_RUNS%" mkdir "%_E3FX_RUNS%"

@@ -38,16 +38,18 @@
 
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
+    <!-- AtlantaFX 3 is built for JavaFX 27, and JavaFX 26 cannot read its binary style sheets. -->
     <atlantafx.version>2.1.0</atlantafx.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commonmark.version>0.33.0</commonmark.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <controlsfx.version>11.2.6</controlsfx.version>
-    <errorprone.version>2.53.0</errorprone.version>
+    <controlsfx.version>11.2.7</controlsfx.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <jackson.version>3.3.1</jackson.version>
     <javakeyring.version>1.0.4</javakeyring.version>
     <javadiffutils.version>4.18</javadiffutils.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
+    <!-- The portable archive needs this version's jars for Linux, macOS and Windows. -->
     <javafx.version>26.0.2</javafx.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jetty.version>12.1.16</jetty.version>
@@ -62,12 +64,11 @@
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.37.1</protobuf.version>
-    <ratis.version>3.3.0</ratis.version>
+    <ratis.version>3.3.1</ratis.version>
     <spring-security.version>7.2.1</spring-security.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>3.2</snakeyaml.version>
-    <!-- Since 3.6.1, parallel forks work when Maven's own JDK cannot load the test classes. 3.7 needs Maven 3.9. -->
-    <surefire.version>3.6.1</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
     <testfx.version>4.0.18</testfx.version>
 
     <!-- The prefix of every JDK tool that the build runs. If it is empty, the tool comes from the toolchain. See the profile running-jdk. -->
@@ -200,18 +201,15 @@
             <archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive>
           </configuration>
         </plugin>
-        <!-- The last release series that runs on Maven 3.8; 4 and later need 3.9. -->
-        <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>3.10.3</version></plugin>
-        <!-- The last release series that runs on Maven 3.8. -->
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
+        <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>5.1.14</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.3</version></plugin>
-        <!-- The last release series that runs on Maven 3.8. -->
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.7.1</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.11.1</version></plugin>
         <plugin>
           <!-- Needs Maven itself to run on JDK 25. .ci/check and .ci/run call it. -->
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes><include>src/**/*.java</include></includes>
@@ -308,13 +306,13 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
                 <dependencyConvergence/>
                 <banDuplicatePomDependencyVersions/>
               </rules>

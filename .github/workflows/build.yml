@@ -14,6 +14,9 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
+env:
+  MAVEN_VERSION: 3.10.3
+
 defaults:
   run:
     shell: bash
@@ -34,7 +37,7 @@ jobs:
       - name: Install what a developer's machine has
         run: |
           apt-get update -q
-          apt-get install -y -q --no-install-recommends ca-certificates git maven procps
+          apt-get install -y -q --no-install-recommends ca-certificates git procps
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
@@ -42,6 +45,9 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: ${{ env.MAVEN_VERSION }}
       - run: .ci/run
       - uses: actions/upload-artifact@v7
         if: failure()
@@ -65,6 +71,9 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: ${{ env.MAVEN_VERSION }}
       # The test phase is not enough, because some unit tests start members from the packaged jars.
       - run: mvn --batch-mode --fail-at-end -Pextended -DskipITs verify
       - uses: actions/upload-artifact@v7
@@ -89,6 +98,9 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: ${{ env.MAVEN_VERSION }}
       - name: Install the build tools
         if: runner.os == 'Linux'
         run: |

@@ -21,7 +21,7 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <configuration><protocVersion>${protobuf.version}</protocVersion></configuration>
+        <configuration><protoc>${protobuf.version}</protoc></configuration>
         <executions>
           <execution><goals><goal>generate</goal></goals></execution>
         </executions>

@@ -1,7 +1,7 @@
 # syntax=docker/dockerfile:1
 # An e3fx member in a container: `etcd` runs the member, `etcdctl` is the client. Build from the project root:
 #   docker build -f packaging/docker/Dockerfile -t e3fx .
-FROM maven:3.9-eclipse-temurin-25 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
 RUN mvn --batch-mode -Dmaven.test.skip=true --projects icons,node/base,node/messages,node/snapshot,node/kubernetes,node,launcher/client,launcher/keyspace,launcher package

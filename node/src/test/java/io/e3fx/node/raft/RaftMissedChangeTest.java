@@ -7,6 +7,7 @@ import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.Leadership;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,33 @@ class RaftMissedChangeTest {
             cluster.start(late);
 
             cluster.awaitSameState();
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    @Test
+    void joiningMemberThatHasAppliedNothingRestartsWithOtherVoters() throws Exception {
+        try (RaftCluster cluster = running(folder, 3, NO_SNAPSHOTS)) {
+            MemberId leader = cluster.leader();
+            MemberId follower = cluster.follower();
+            MemberId joining = cluster.add(follower);
+            List<MemberId> others =
+                    cluster.ids().stream().filter(id -> !id.equals(follower)).toList();
+            for (MemberId id : others) {
+                cluster.stop(id);
+            }
+            cluster.join(joining, follower);
+            cluster.stop(joining);
+            for (MemberId id : others) {
+                cluster.start(id);
+            }
+            cluster.remove(cluster.leader(), follower);
+            RaftCluster.await("the voter is gone", () -> !cluster.voters(leader).contains(follower));
+            cluster.stop(follower);
+
+            cluster.join(joining, leader);
+
+            cluster.set(joining, "/a", "1");
             assertThat(cluster.failures).isEmpty();
         }
     }

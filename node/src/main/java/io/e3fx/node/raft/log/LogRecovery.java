@@ -4,6 +4,8 @@ import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.raft.settings.RaftSettings;
 import io.e3fx.node.storage.UnusableDataException;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -88,9 +90,16 @@ public final class LogRecovery {
         if (lastTerm > 0 && termFile(storage, group).catchUp(lastTerm, self)) {
             repaired.accept("restored term " + lastTerm + ", which was lost in a crash");
         }
+        // Ratis stores the voters of its first start here, and rejects a later start with others. A joining member may
+        // have learned of other voters since, and KnownMembers has stored those.
+        Files.deleteIfExists(ratisFolder(storage, group).resolve("raft-meta.bootstrap"));
     }
 
     private static TermFile termFile(RaftSettings.Storage storage, UUID group) {
-        return new TermFile(storage.log().resolve(group.toString()).resolve("current"));
+        return new TermFile(ratisFolder(storage, group));
+    }
+
+    private static Path ratisFolder(RaftSettings.Storage storage, UUID group) {
+        return storage.log().resolve(group.toString()).resolve("current");
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets an election change the member's term, vote or role only under the division's lock, and only while it is the
- * member's current election. Ratis 3.3.0 ensures neither, so a stalled election thread could overwrite a later vote, or
+ * member's current election. Ratis 3.3.1 ensures neither, so a stalled election thread could overwrite a later vote, or
  * lead a term that it has not won (docs/contributing/ratis.md). Thread-safe.
  *
  * <p>An election reaches its server through an adapter, which this class wraps. It uses reflection, because Ratis has

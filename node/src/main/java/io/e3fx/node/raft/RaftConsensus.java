@@ -1,5 +1,10 @@
 package io.e3fx.node.raft;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.e3fx.node.cluster.ClusterId;
 import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.MemberId;
@@ -42,6 +47,7 @@ import io.e3fx.node.raft.settings.RaftSettings;
 import io.e3fx.node.raft.settings.TerminationListener;
 import io.e3fx.node.storage.UnusableDataException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -579,11 +585,19 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
 
         @Override
         public void stopped() {
-            if (isRunning) {
-                terminationListener.failed(
-                        "Ratis stopped unexpectedly",
-                        new IllegalStateException("the Raft log or the state machine failed"));
+            if (!isRunning) {
+                return;
             }
+            try {
+                // Ratis does not say why it has stopped. One cause is a full disk, which another write reveals.
+                Files.write(logFolder.resolve("write-check"), new byte[1], CREATE, WRITE, SYNC, DELETE_ON_CLOSE);
+            } catch (IOException e) {
+                terminationListener.failed("cannot write the Raft log", e);
+                return;
+            }
+            terminationListener.failed(
+                    "Ratis stopped unexpectedly",
+                    new IllegalStateException("the Raft log or the state machine failed"));
         }
 
         @Override

@@ -64,7 +64,6 @@ final class ReplicatedState extends BaseStateMachine {
     private final AtomicLong finishedIndex = new AtomicLong(RaftLog.INVALID_LOG_INDEX);
 
     private final AppliedWaits waits = new AppliedWaits();
-    private final LogThread logThread = new LogThread();
 
     /** Keeps {@link #reclaimDisk} from purging the log while a leader's snapshot replaces it. */
     private final Object installation = new Object();
@@ -196,11 +195,6 @@ final class ReplicatedState extends BaseStateMachine {
     }
 
     @Override
-    public DataApi data() {
-        return logThread;
-    }
-
-    @Override
     public SnapshotFiles getStateMachineStorage() {
         return snapshots;
     }
@@ -265,9 +259,7 @@ final class ReplicatedState extends BaseStateMachine {
 
     @Override
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
-        if (!logThread.isInterrupted()) {
-            observer.failed("cannot write the Raft log", cause);
-        }
+        observer.failed("cannot write the Raft log", cause);
     }
 
     /**
@@ -383,6 +375,5 @@ final class ReplicatedState extends BaseStateMachine {
             var _ = snapshotNow();
         }
         snapshotWriter.close();
-        logThread.interruptIfIdle();
     }
 }

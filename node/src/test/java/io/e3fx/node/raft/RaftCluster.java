@@ -474,7 +474,7 @@ public final class RaftCluster implements AutoCloseable {
         stopAll();
     }
 
-    /** Stops the members in parallel, because Ratis's log writer may take up to a second to exit. */
+    /** Stops the members in parallel. */
     void stopAll() throws IOException {
         List<CompletableFuture<Void>> stopping = new ArrayList<>();
         for (MemberId id : alive()) {

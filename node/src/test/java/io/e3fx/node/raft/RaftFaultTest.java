@@ -37,6 +37,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests badly timed leader failures and disk failures. */
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
@@ -196,6 +198,45 @@ class RaftFaultTest {
             Files.delete(openFile(id));
             fill(cluster, id);
             assertThat(cluster.failures.getFirst()).startsWith("Ratis stopped unexpectedly");
+        }
+    }
+
+    @Test
+    void reportsUnwritableLogDirectoryWhenConfigurationCannotBeStored() throws Exception {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 2, NO_SNAPSHOTS)) {
+            cluster.startAll();
+            MemberId leader = cluster.leader();
+            MemberId follower = cluster.follower();
+            cluster.set(leader, "/a", "1");
+            // Even root cannot write a file where a directory is.
+            Files.createDirectory(openFile(leader).resolveSibling("raft-meta.conf.tmp"));
+            Files.createDirectory(folder.resolve(leader.text()).resolve("wal").resolve("write-check"));
+
+            var _ = cluster.member(leader).memberChanges().request(new Command.RemoveMember(follower, RaftCluster.NOW));
+
+            RaftCluster.await("the member fails", () -> !cluster.failures.isEmpty());
+            assertThat(cluster.failures.getFirst()).startsWith("cannot write the Raft log");
+        }
+    }
+
+    /** A full disk leaves an empty file. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\0\0\0\0"})
+    void restartsWithUnreadableConfigurationFile(String content) throws Exception {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
+            cluster.startAll();
+            MemberId id = cluster.leader();
+            var written = cluster.set(id, "/a", "1").applied().state().v2().store();
+            cluster.stop(id);
+            Files.writeString(openFile(id).resolveSibling("raft-meta.conf"), content);
+
+            cluster.start(id);
+
+            cluster.leader();
+            RaftCluster.await(
+                    "the key is back",
+                    () -> cluster.member(id).applied().state().v2().store().equals(written));
+            assertThat(cluster.failures).isEmpty();
         }
     }
 

@@ -14,15 +14,12 @@ import io.e3fx.node.machine.StateListener;
 import io.e3fx.node.raft.log.AppliedIndexFile;
 import io.e3fx.node.raft.log.SnapshotFiles;
 import java.io.IOException;
-import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,29 +41,6 @@ class ReplicatedStateTest {
 
         assertThat(failures).containsExactly("cannot apply Raft log entry 3");
         assertThat(state.applied().raftIndex()).isEqualTo(1);
-    }
-
-    /**
-     * Shutdown interrupts the log thread, possibly while it writes an entry. That write failure must not be reported as
-     * fatal.
-     */
-    @Test
-    void ignoresWriteInterruptedByShutdown(@TempDir Path folder) throws Exception {
-        ReplicatedState state = state(folder);
-        Thread log = Thread.ofPlatform().start(() -> {
-            var _ = state.data().flush(1);
-            try {
-                var _ = new LinkedBlockingQueue<>().poll(1, TimeUnit.HOURS);
-            } catch (InterruptedException _) {
-                state.notifyLogFailed(new ClosedByInterruptException(), null);
-            }
-        });
-        RaftCluster.await("the thread blocks", () -> log.getState() == Thread.State.TIMED_WAITING);
-
-        state.close();
-        log.join();
-
-        assertThat(failures).isEmpty();
     }
 
     @Test

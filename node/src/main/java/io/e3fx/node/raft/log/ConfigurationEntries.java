@@ -7,7 +7,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Rewrites append requests to work around two bugs in Ratis 3.3.0. Raft requires a member to use the last cluster
+ * Rewrites append requests to work around two bugs in Ratis 3.3.1. Raft requires a member to use the last cluster
  * configuration in its log (dissertation, section 4.1), but Ratis can forget that configuration.
  *
  * <p>First, Ratis discards all configurations from a request's first index onward, even if the request only repeats

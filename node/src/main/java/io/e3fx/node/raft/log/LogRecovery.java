@@ -10,8 +10,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /** Detects lost log entries, and repairs the log and term file after a crash, before Ratis reads them. */
 public final class LogRecovery {
@@ -70,7 +72,7 @@ public final class LogRecovery {
     }
 
     /**
-     * Repairs the log and the term file.
+     * Repairs the log, the term file and the stored configuration.
      *
      * @param group the Raft group ID, which names the log directory
      * @param repaired receives a one-line description of each repair
@@ -90,9 +92,23 @@ public final class LogRecovery {
         if (lastTerm > 0 && termFile(storage, group).catchUp(lastTerm, self)) {
             repaired.accept("restored term " + lastTerm + ", which was lost in a crash");
         }
+        Path configuration = ratisFolder(storage, group).resolve("raft-meta.conf");
+        if (Files.exists(configuration) && !isConfigurationEntry(Files.readAllBytes(configuration))) {
+            // If the disk is full, Ratis replaces this copy of a log entry with an empty file, and then cannot start.
+            Files.delete(configuration);
+            repaired.accept("deleted the unreadable " + configuration);
+        }
         // Ratis stores the voters of its first start here, and rejects a later start with others. A joining member may
         // have learned of other voters since, and KnownMembers has stored those.
         Files.deleteIfExists(ratisFolder(storage, group).resolve("raft-meta.bootstrap"));
+    }
+
+    private static boolean isConfigurationEntry(byte[] bytes) {
+        try {
+            return LogEntryProto.parseFrom(bytes).hasConfigurationEntry();
+        } catch (InvalidProtocolBufferException _) {
+            return false;
+        }
     }
 
     private static TermFile termFile(RaftSettings.Storage storage, UUID group) {

@@ -37,7 +37,7 @@ import org.apache.ratis.util.ProtoUtils;
  * Wraps the Ratis server for incoming peer requests. It handles appends, votes and snapshots one at a time, and
  * responds to an append only after all earlier appends have completed and its entries are on disk. Thread-safe.
  *
- * <p>Without this wrapper, Ratis 3.3.0 would acknowledge entries that it may lose or must reject, and commit entries
+ * <p>Without this wrapper, Ratis 3.3.1 would acknowledge entries that it may lose or must reject, and commit entries
  * that no leader has sent. docs/contributing/ratis.md lists these bugs; {@link ConfigurationEntries} works around those that involve
  * configurations.
  */
@@ -308,13 +308,25 @@ public final class SerialFollower {
             }
             InstallSnapshotReplyProto reply = server.installSnapshot(withConfigurationAtEnd(request));
             if (request.getSnapshotChunk().getDone() && reply.getResult() == InstallSnapshotResult.SUCCESS) {
-                IOException replaced = new IOException("a snapshot replaced the log");
-                pendingReplies.values().forEach(response -> response.completeExceptionally(replaced));
+                failPendingAppends();
             }
             return reply;
+        } catch (IOException e) {
+            // Ratis stores the snapshot's configuration, which can fail, after it has replaced the log.
+            RaftLog log = division(request.getServerRequest()).getRaftLog();
+            if (log.getSnapshotIndex()
+                    == request.getSnapshotChunk().getTermIndex().getIndex()) {
+                failPendingAppends();
+            }
+            throw e;
         } finally {
             requestLock.unlock();
         }
+    }
+
+    private void failPendingAppends() {
+        IOException replaced = new IOException("a snapshot replaced the log");
+        pendingReplies.values().forEach(response -> response.completeExceptionally(replaced));
     }
 
     /**

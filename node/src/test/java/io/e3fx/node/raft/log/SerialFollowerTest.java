@@ -58,6 +58,7 @@ class SerialFollowerTest {
     private RequestVoteReplyProto vote = RequestVoteReplyProto.getDefaultInstance();
     private Path termsFolder = Path.of(".");
     private InstallSnapshotResult installed = InstallSnapshotResult.SUCCESS;
+    private @Nullable IOException installFailure;
     private volatile boolean isCandidate = true;
     private boolean isHeld;
 
@@ -301,6 +302,22 @@ class SerialFollowerTest {
         assertThat(follower.appendEntriesAsync(entries(7))).isCompletedWithValue(REPLY);
     }
 
+    @Test
+    void failedSnapshotFailsPendingAppendsOnlyIfItHasReplacedTheLog() throws Exception {
+        inFlight();
+        installFailure = new IOException("cannot store the configuration");
+        SerialFollower follower = new SerialFollower(ratis());
+        CompletableFuture<AppendEntriesReplyProto> pending = follower.appendEntriesAsync(entries(3));
+
+        assertThatThrownBy(() -> follower.installSnapshot(chunk(true))).isSameAs(installFailure);
+        assertThat(pending).isNotDone();
+
+        // The stub log reports this as its snapshot index too.
+        flushed.set(chunk(true).getSnapshotChunk().getTermIndex().getIndex());
+        assertThatThrownBy(() -> follower.installSnapshot(chunk(true))).isSameAs(installFailure);
+        assertThat(pending).isCompletedExceptionally();
+    }
+
     /** A rejected snapshot does not change the log, so the pending appends can still succeed. */
     @Test
     void rejectedSnapshotLeavesAppendsPending() throws Exception {
@@ -392,8 +409,14 @@ class SerialFollowerTest {
                 taken.add("vote");
                 yield vote;
             }
-            case "installSnapshot" ->
-                InstallSnapshotReplyProto.newBuilder().setResult(installed).build();
+            case "installSnapshot" -> {
+                if (installFailure != null) {
+                    throw installFailure;
+                }
+                yield InstallSnapshotReplyProto.newBuilder()
+                        .setResult(installed)
+                        .build();
+            }
             case "getDivision" -> stub(RaftServer.Division.class, this::ofDivision);
             default -> throw new IOException(method + " refused");
         });

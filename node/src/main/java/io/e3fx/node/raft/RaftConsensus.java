@@ -212,6 +212,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         this.logFolder = storage.log();
         LogRecovery.checkComplete(storage, snapshots, groupId.getUuid(), appliedIndex.raftIndex());
         LogRecovery.run(storage, snapshots, groupId.getUuid(), self, log::warn);
+        LogRecovery.repairConfiguration(storage, snapshots, groupId.getUuid(), limits.entryBytes(), log::warn);
         Parameters parameters = new Parameters();
         PeerCallHandler.Parts handlerParts = new PeerCallHandler.Parts(
                 clusterId,
@@ -589,8 +590,9 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 return;
             }
             try {
-                // Ratis does not say why it has stopped. One cause is a full disk, which another write reveals.
-                Files.write(logFolder.resolve("write-check"), new byte[1], CREATE, WRITE, SYNC, DELETE_ON_CLOSE);
+                // Ratis does not say why it has stopped. One cause is a full disk, which another write reveals. It
+                // must be larger than the file that Ratis has just emptied.
+                Files.write(logFolder.resolve("write-check"), new byte[1 << 20], CREATE, WRITE, SYNC, DELETE_ON_CLOSE);
             } catch (IOException e) {
                 terminationListener.failed("cannot write the Raft log", e);
                 return;

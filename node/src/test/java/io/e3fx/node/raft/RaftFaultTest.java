@@ -13,6 +13,7 @@ import io.e3fx.node.machine.Leadership;
 import io.e3fx.node.machine.NotCommittedException;
 import io.e3fx.node.machine.Origin;
 import io.e3fx.node.raft.peer.PeerLinks;
+import io.e3fx.node.storage.UnusableDataException;
 import io.e3fx.node.v2.Bytes;
 import io.e3fx.node.v2.Content;
 import io.e3fx.node.v2.Expiry;
@@ -236,6 +237,29 @@ class RaftFaultTest {
             RaftCluster.await(
                     "the key is back",
                     () -> cluster.member(id).applied().state().v2().store().equals(written));
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    /** With the voters of its first start, the member could lead a cluster that has grown since. */
+    @Test
+    void refusesToStartIfUnreadableFileHadTheOnlyConfiguration() throws Exception {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
+            cluster.startAll();
+            MemberId id = cluster.leader();
+            cluster.set(id, "/a", "1");
+            cluster.member(id).administration().takeSnapshot().get();
+            cluster.stop(id);
+            Path file = Files.writeString(openFile(id).resolveSibling("raft-meta.conf"), "");
+
+            assertThatThrownBy(() -> cluster.start(id))
+                    .isInstanceOf(UnusableDataException.class)
+                    .hasMessageContaining(file.toString());
+            assertThat(file).exists();
+
+            cluster.forced.add(id);
+            cluster.start(id);
+            cluster.set(cluster.leader(), "/b", "2");
             assertThat(cluster.failures).isEmpty();
         }
     }

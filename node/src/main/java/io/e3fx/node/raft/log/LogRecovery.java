@@ -31,13 +31,17 @@ public final class LogRecovery {
             throws IOException {
         Optional<String> loss = findLoss(storage, snapshots, appliedIndex);
         if (loss.isPresent()) {
-            String lastResort = termFile(storage, group).exists()
-                    ? ". If no other member has the data, --force-new-cluster starts this one without the lost writes"
-                    : "";
-            throw new UnusableDataException("this member cannot start because its Raft log is incomplete: " + loss.get()
-                    + ". Restore the data directory, or remove the member and add it again with an empty one"
-                    + lastResort);
+            throw incomplete(storage, group, loss.get());
         }
+    }
+
+    private static UnusableDataException incomplete(RaftSettings.Storage storage, UUID group, String loss) {
+        String lastResort = termFile(storage, group).exists()
+                ? ". If no other member has the data, --force-new-cluster starts this one without the lost writes"
+                : "";
+        return new UnusableDataException("this member cannot start because its Raft log is incomplete: " + loss
+                + ". Restore the data directory, or remove the member and add it again with an empty one"
+                + lastResort);
     }
 
     /**
@@ -72,7 +76,7 @@ public final class LogRecovery {
     }
 
     /**
-     * Repairs the log, the term file and the stored configuration.
+     * Repairs the log and the term file.
      *
      * @param group the Raft group ID, which names the log directory
      * @param repaired receives a one-line description of each repair
@@ -92,15 +96,42 @@ public final class LogRecovery {
         if (lastTerm > 0 && termFile(storage, group).catchUp(lastTerm, self)) {
             repaired.accept("restored term " + lastTerm + ", which was lost in a crash");
         }
-        Path configuration = ratisFolder(storage, group).resolve("raft-meta.conf");
-        if (Files.exists(configuration) && !isConfigurationEntry(Files.readAllBytes(configuration))) {
-            // If the disk is full, Ratis replaces this copy of a log entry with an empty file, and then cannot start.
-            Files.delete(configuration);
-            repaired.accept("deleted the unreadable " + configuration);
-        }
+    }
+
+    /**
+     * Deletes the stored Raft configurations with which Ratis cannot start. Call this after {@link #run}.
+     *
+     * @param repaired receives a one-line description of each repair
+     * @throws IOException with a one-line message if the member's voters are lost
+     */
+    public static void repairConfiguration(
+            RaftSettings.Storage storage,
+            SnapshotFiles snapshots,
+            UUID group,
+            int maxEntryBytes,
+            Consumer<String> repaired)
+            throws IOException {
         // Ratis stores the voters of its first start here, and rejects a later start with others. A joining member may
         // have learned of other voters since, and KnownMembers has stored those.
         Files.deleteIfExists(ratisFolder(storage, group).resolve("raft-meta.bootstrap"));
+
+        // If the disk is full, Ratis replaces this file with an empty one.
+        Path file = ratisFolder(storage, group).resolve("raft-meta.conf");
+        if (!Files.exists(file) || isConfigurationEntry(Files.readAllBytes(file))) {
+            return;
+        }
+        // Ratis writes it again when it applies a configuration entry. Without one, it would use the initial voters.
+        long snapshotIndex = snapshots.newestEntry().getIndex();
+        long configurationIndex = LogFiles.in(storage.log())
+                .fold(
+                        RaftLog.INVALID_LOG_INDEX,
+                        maxEntryBytes,
+                        (index, entry) -> entry.hasConfigurationEntry() ? entry.getIndex() : index);
+        if (configurationIndex <= snapshotIndex) {
+            throw incomplete(storage, group, "the list of voters in " + file + " is unreadable");
+        }
+        Files.delete(file);
+        repaired.accept("deleted the unreadable " + file);
     }
 
     private static boolean isConfigurationEntry(byte[] bytes) {

@@ -243,11 +243,11 @@ class RaftFaultTest {
 
     /** With the voters of its first start, the member could lead a cluster that has grown since. */
     @Test
-    void refusesToStartIfUnreadableFileHadTheOnlyConfiguration() throws Exception {
+    void refusesUnreadableConfigurationFileThatTheLogWouldNotRestore() throws Exception {
         try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId id = cluster.leader();
-            cluster.set(id, "/a", "1");
+            var written = cluster.set(id, "/a", "1").applied().state().v2().store();
             cluster.member(id).administration().takeSnapshot().get();
             cluster.stop(id);
             Path file = Files.writeString(openFile(id).resolveSibling("raft-meta.conf"), "");
@@ -259,6 +259,7 @@ class RaftFaultTest {
 
             cluster.forced.add(id);
             cluster.start(id);
+            assertThat(cluster.member(id).applied().state().v2().store()).isEqualTo(written);
             cluster.set(cluster.leader(), "/b", "2");
             assertThat(cluster.failures).isEmpty();
         }

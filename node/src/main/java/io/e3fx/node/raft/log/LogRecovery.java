@@ -31,17 +31,13 @@ public final class LogRecovery {
             throws IOException {
         Optional<String> loss = findLoss(storage, snapshots, appliedIndex);
         if (loss.isPresent()) {
-            throw incomplete(storage, group, loss.get());
+            String lastResort = termFile(storage, group).exists()
+                    ? ". If no other member has the data, --force-new-cluster starts this one without the lost writes"
+                    : "";
+            throw new UnusableDataException("this member cannot start because its Raft log is incomplete: " + loss.get()
+                    + ". Restore the data directory, or remove the member and add it again with an empty one"
+                    + lastResort);
         }
-    }
-
-    private static UnusableDataException incomplete(RaftSettings.Storage storage, UUID group, String loss) {
-        String lastResort = termFile(storage, group).exists()
-                ? ". If no other member has the data, --force-new-cluster starts this one without the lost writes"
-                : "";
-        return new UnusableDataException("this member cannot start because its Raft log is incomplete: " + loss
-                + ". Restore the data directory, or remove the member and add it again with an empty one"
-                + lastResort);
     }
 
     /**
@@ -128,7 +124,10 @@ public final class LogRecovery {
                         maxEntryBytes,
                         (index, entry) -> entry.hasConfigurationEntry() ? entry.getIndex() : index);
         if (configurationIndex <= snapshotIndex) {
-            throw incomplete(storage, group, "the list of voters in " + file + " is unreadable");
+            throw new UnusableDataException("this member cannot start because its list of voters is unreadable: " + file
+                    + ". Do not delete that file: the member could then elect a second leader."
+                    + " Remove the member and add it again with an empty data directory."
+                    + " If no other member has the data, --force-new-cluster starts this one with its keys");
         }
         Files.delete(file);
         repaired.accept("deleted the unreadable " + file);

@@ -27,6 +27,8 @@ class UnderscoreHostTest {
                     folder, "ctl", "-C", member.endpoint().toString(), "get", "/a");
             command.command().addAll(command.command().indexOf("-C"), CommandRun.UNTIMED_V2_OPTIONS);
             command.command().add(1, "-Djdk.net.hosts.file=" + hosts);
+            // Under Wine, the JVM prints warnings at any time, also after the command's output.
+            command.command().add(1, "-XX:-PrintWarnings");
             CommandRun run = CommandProcess.run(command);
 
             assertThat(run.status()).as(run.out()).isZero();

@@ -266,6 +266,77 @@ class RaftFaultTest {
     }
 
     @Test
+    void refusesMissingConfigurationFileAfterTheVotersHaveChanged() throws Exception {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
+            cluster.startAll();
+            MemberId first = cluster.leader();
+            MemberId second = cluster.add(first);
+            cluster.join(second, first);
+            cluster.awaitVoters(first, second);
+            RaftCluster.await(
+                    "the last entry of the change",
+                    () -> cluster.division(first)
+                            .getRaftConf()
+                            .getPreviousPeers()
+                            .isEmpty());
+            var written = cluster.set(first, "/a", "1").applied().state().v2().store();
+            cluster.member(first).administration().takeSnapshot().get();
+            cluster.stopAll();
+            Path file = openFile(first).resolveSibling("raft-meta.conf");
+            Files.delete(file);
+
+            assertThatThrownBy(() -> cluster.start(first))
+                    .isInstanceOf(UnusableDataException.class)
+                    .hasMessageContaining("missing: " + file);
+
+            cluster.forced.add(first);
+            cluster.start(first);
+            assertThat(cluster.member(first).applied().state().v2().store().root())
+                    .isEqualTo(written.root());
+        }
+    }
+
+    @Test
+    void restartsWithoutConfigurationFileIfItsInitialVotersAreCurrent() throws Exception {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
+            cluster.startAll();
+            MemberId id = cluster.leader();
+            var written = cluster.set(id, "/a", "1").applied().state().v2().store();
+            cluster.member(id).administration().takeSnapshot().get();
+            cluster.stop(id);
+            Files.delete(openFile(id).resolveSibling("raft-meta.conf"));
+
+            cluster.start(id);
+
+            assertThat(cluster.member(id).applied().state().v2().store()).isEqualTo(written);
+            cluster.set(cluster.leader(), "/b", "2");
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    @Test
+    void lateInitialMemberStartsWithoutConfigurationFileAfterAChangeOfMembers() throws Exception {
+        try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
+            MemberId first = cluster.ids().getFirst();
+            MemberId late = cluster.ids().getLast();
+            cluster.start(first);
+            cluster.start(cluster.ids().get(1));
+            cluster.add(cluster.leader());
+            cluster.awaitSameState();
+            cluster.stop(first);
+            // As at a bootstrap over the network, the late member has its peers from a running member.
+            Path lateFolder = Files.createDirectories(folder.resolve(late.text()));
+            Files.copy(folder.resolve(first.text()).resolve("peers"), lateFolder.resolve("peers"));
+            cluster.start(first);
+
+            cluster.start(late);
+
+            cluster.set(late, "/a", "1");
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    @Test
     void doesNotReportShutdownAsFailure() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();

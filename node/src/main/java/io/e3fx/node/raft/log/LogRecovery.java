@@ -112,25 +112,50 @@ public final class LogRecovery {
         Files.deleteIfExists(ratisFolder(storage, group).resolve("raft-meta.bootstrap"));
 
         // If the disk is full, Ratis replaces this file with an empty one.
-        Path file = ratisFolder(storage, group).resolve("raft-meta.conf");
+        Path file = configurationFile(storage, group);
         if (!Files.exists(file) || isConfigurationEntry(Files.readAllBytes(file))) {
             return;
         }
-        // Ratis writes it again when it applies a configuration entry. Without one, it would use the initial voters.
-        long snapshotIndex = snapshots.newestEntry().getIndex();
+        if (!logRestoresConfiguration(storage, snapshots, maxEntryBytes)) {
+            throw votersLost("unreadable: " + file);
+        }
+        Files.delete(file);
+        repaired.accept("deleted the unreadable " + file);
+    }
+
+    /**
+     * Throws an exception if the member has had a Raft configuration, but Ratis would fall back to the voters of its
+     * first start. Call this after {@link #repairConfiguration}, for a member that must not use those voters.
+     *
+     * @throws IOException with a one-line message
+     */
+    public static void requireConfiguration(
+            RaftSettings.Storage storage, SnapshotFiles snapshots, UUID group, int maxEntryBytes) throws IOException {
+        Path file = configurationFile(storage, group);
+        // A member that starts late has no configuration yet, and at most the initial snapshot, whose index is 0.
+        if (Files.exists(file) || snapshots.newestEntry().getIndex() <= 0) {
+            return;
+        }
+        if (!logRestoresConfiguration(storage, snapshots, maxEntryBytes)) {
+            throw votersLost("missing: " + file);
+        }
+    }
+
+    /** Ratis writes its configuration file again when it applies a configuration entry. */
+    private static boolean logRestoresConfiguration(
+            RaftSettings.Storage storage, SnapshotFiles snapshots, int maxEntryBytes) throws IOException {
         long configurationIndex = LogFiles.in(storage.log())
                 .fold(
                         RaftLog.INVALID_LOG_INDEX,
                         maxEntryBytes,
                         (index, entry) -> entry.hasConfigurationEntry() ? entry.getIndex() : index);
-        if (configurationIndex <= snapshotIndex) {
-            throw new UnusableDataException("this member cannot start because its list of voters is unreadable: " + file
-                    + ". Do not delete that file: the member could then elect a second leader."
-                    + " Remove the member and add it again with an empty data directory."
-                    + " If no other member has the data, --force-new-cluster starts this one with its keys");
-        }
-        Files.delete(file);
-        repaired.accept("deleted the unreadable " + file);
+        return configurationIndex > snapshots.newestEntry().getIndex();
+    }
+
+    private static UnusableDataException votersLost(String problem) {
+        return new UnusableDataException("this member cannot start because its list of voters is " + problem
+                + ". Remove the member and add it again with an empty data directory."
+                + " If no other member has the data, --force-new-cluster starts this one with its keys");
     }
 
     private static boolean isConfigurationEntry(byte[] bytes) {
@@ -139,6 +164,10 @@ public final class LogRecovery {
         } catch (InvalidProtocolBufferException _) {
             return false;
         }
+    }
+
+    private static Path configurationFile(RaftSettings.Storage storage, UUID group) {
+        return ratisFolder(storage, group).resolve("raft-meta.conf");
     }
 
     private static TermFile termFile(RaftSettings.Storage storage, UUID group) {

@@ -330,14 +330,20 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
     private String sortingText() {
         return switch (rows.status()) {
             case UNSORTED -> "";
-            case SORTED ->
-                rows.order().orElseThrow().by() == TableOrder.Property.TTL ? texts.get("directory.sort.ttl") : "";
+            case SORTED -> sortedText();
             case READING, INCOMPLETE, TOO_MANY_ROWS, TOO_MANY_BYTES, NARROWED, FAILED ->
                 texts.get(
                         "directory.sort." + rows.status(),
                         DirectoryTableViewModel.MAX_SORTED_ROWS,
                         Sizes.text(DirectoryTableViewModel.MAX_VALUE_BYTES));
         };
+    }
+
+    private String sortedText() {
+        if (rows.order().orElseThrow().by() != TableOrder.Property.TTL) {
+            return "";
+        }
+        return texts.get(rows.hasUnknownTtls() ? "directory.sort.ttl.unknown" : "directory.sort.ttl");
     }
 
     private void explain(TreeRow status) {

@@ -373,14 +373,31 @@ public final class DirectoryTableViewModel implements AutoCloseable {
             case TableOrder.Property.MODIFIED ->
                 row.hasRevisions() ? Optional.of(Cell.of(row.modRevision())) : Optional.empty();
             case TableOrder.Property.SIZE -> digest(row).map(known -> Cell.of(known.valueBytes()));
-            case TableOrder.Property.TTL ->
-                row.expiration()
-                        .or(() ->
-                                digest(row).flatMap(known -> expirations.getOrDefault(known.lease(), Optional.empty())))
-                        .map(end -> Cell.of(end.toEpochMilli()));
+            case TableOrder.Property.TTL -> ttlCell(row);
             case TableOrder.Field(String path) ->
                 digest(row).map(known -> known.fields().get(path));
         };
+    }
+
+    private Optional<Cell> ttlCell(TreeEntry row) {
+        if (hasUnknownTtl(row)) {
+            return Optional.of(Cell.UNKNOWN);
+        }
+        return row.expiration()
+                .or(() -> digest(row).flatMap(known -> expirations.getOrDefault(known.lease(), Optional.empty())))
+                .map(end -> Cell.of(end.toEpochMilli()));
+    }
+
+    /** Whether a sorted row has a lease that reported no TTL, as in a snapshot or in the past. */
+    public boolean hasUnknownTtls() {
+        return IntStream.range(0, rows.size()).mapToObj(rows::get).anyMatch(this::hasUnknownTtl);
+    }
+
+    private boolean hasUnknownTtl(TreeEntry row) {
+        return digest(row)
+                .map(known -> expirations.get(known.lease()))
+                .filter(Optional::isEmpty)
+                .isPresent();
     }
 
     private Optional<Digest> digest(TreeEntry row) {

@@ -32,6 +32,9 @@ public record TableOrder(By by, boolean isDescending) {
         /** A longer number is compared as text, because parsing it would be slow. */
         private static final int MAX_DIGITS = 100;
 
+        /** A number that exists, but could not be read. */
+        static final Cell UNKNOWN = new Cell("", Optional.empty());
+
         static Cell of(long number) {
             return new Cell("", Optional.of(BigDecimal.valueOf(number)));
         }

@@ -3,6 +3,7 @@ package io.e3fx.app.connect.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.e3fx.app.Driver;
 import io.e3fx.app.KitSnapshots;
 import io.e3fx.app.KitWindow;
 import io.e3fx.app.LayoutCheck;
@@ -21,8 +22,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
@@ -83,6 +86,31 @@ class SnapshotWindowTest extends KitWindow {
         driver.expect("the undo", () -> driver.showsToast("Undone: Restore /app"));
         assertThat(cluster.entries()).containsExactly(cluster.entry("/other").orElseThrow());
         assertThat(backup).hasBinaryContent(saved);
+    }
+
+    @Test
+    void sortingByTtlPutsLeasedKeysFirstAndSaysThatTtlsAreUnknown() throws Exception {
+        put("/jobs/forever", "1");
+        cluster.put("/jobs/long", "1", cluster.grantLease(Duration.ofHours(2)));
+        cluster.put("/jobs/short", "1", cluster.grantLease(Duration.ofMinutes(10)));
+        Path backup = home.resolve("backup.db");
+        KitSnapshots.save(cluster, backup);
+        openSnapshot(backup);
+        driver.reveal("/jobs");
+
+        Node header = driver.robot().lookup(".child-names").query();
+        driver.robot().clickOn(driver.robot().from(header).lookup("TTL").<Node>query());
+
+        driver.expect("the footer", () -> driver.showsPartly("Unknown TTLs are not sorted"));
+        assertThat(Stream.of("forever", "long", "short").sorted(Comparator.comparingDouble(this::rowY)))
+                .containsExactly("long", "short", "forever");
+    }
+
+    private double rowY(String name) {
+        Node table = driver.robot().lookup("#directory-table").query();
+        Node label =
+                driver.robot().from(table).lookup(name).match(Driver::isShown).query();
+        return FxExtension.onFx(() -> label.localToScene(0, 0).getY());
     }
 
     @Test

@@ -213,10 +213,10 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         this.logFolder = storage.log();
         LogRecovery.checkComplete(storage, snapshots, groupId.getUuid(), appliedIndex.raftIndex());
         LogRecovery.run(storage, snapshots, groupId.getUuid(), self, log::warn);
-        LogRecovery.repairConfiguration(storage, snapshots, groupId.getUuid(), limits.entryBytes(), log::warn);
         if (hasStaleInitialPeers(settings, known.clusterInfo())) {
             LogRecovery.requireConfiguration(storage, snapshots, groupId.getUuid(), limits.entryBytes());
         }
+        LogRecovery.repairConfiguration(storage, groupId.getUuid(), log::warn);
         Parameters parameters = new Parameters();
         PeerCallHandler.Parts handlerParts = new PeerCallHandler.Parts(
                 clusterId,

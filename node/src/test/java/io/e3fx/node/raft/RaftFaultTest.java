@@ -241,32 +241,10 @@ class RaftFaultTest {
         }
     }
 
-    /** With the voters of its first start, the member could lead a cluster that has grown since. */
-    @Test
-    void refusesUnreadableConfigurationFileThatTheLogWouldNotRestore() throws Exception {
-        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
-            cluster.startAll();
-            MemberId id = cluster.leader();
-            var written = cluster.set(id, "/a", "1").applied().state().v2().store();
-            cluster.member(id).administration().takeSnapshot().get();
-            cluster.stop(id);
-            Path file = Files.writeString(openFile(id).resolveSibling("raft-meta.conf"), "");
-
-            assertThatThrownBy(() -> cluster.start(id))
-                    .isInstanceOf(UnusableDataException.class)
-                    .hasMessageContaining(file.toString());
-            assertThat(file).exists();
-
-            cluster.forced.add(id);
-            cluster.start(id);
-            assertThat(cluster.member(id).applied().state().v2().store()).isEqualTo(written);
-            cluster.set(cluster.leader(), "/b", "2");
-            assertThat(cluster.failures).isEmpty();
-        }
-    }
-
-    @Test
-    void refusesMissingConfigurationFileAfterTheVotersHaveChanged() throws Exception {
+    /** With the voters of its first start, the member would lead beside the real leader. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void refusesLostConfigurationFileAfterTheVotersHaveChanged(boolean isEmptied) throws Exception {
         try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId first = cluster.leader();
@@ -283,11 +261,11 @@ class RaftFaultTest {
             cluster.member(first).administration().takeSnapshot().get();
             cluster.stopAll();
             Path file = openFile(first).resolveSibling("raft-meta.conf");
-            Files.delete(file);
+            lose(file, isEmptied);
 
             assertThatThrownBy(() -> cluster.start(first))
                     .isInstanceOf(UnusableDataException.class)
-                    .hasMessageContaining("missing: " + file);
+                    .hasMessageContaining(file.toString());
 
             cluster.forced.add(first);
             cluster.start(first);
@@ -296,21 +274,29 @@ class RaftFaultTest {
         }
     }
 
-    @Test
-    void restartsWithoutConfigurationFileIfItsInitialVotersAreCurrent() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restartsWithLostConfigurationFileIfItsInitialVotersAreCurrent(boolean isEmptied) throws Exception {
         try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
             cluster.startAll();
             MemberId id = cluster.leader();
             var written = cluster.set(id, "/a", "1").applied().state().v2().store();
             cluster.member(id).administration().takeSnapshot().get();
             cluster.stop(id);
-            Files.delete(openFile(id).resolveSibling("raft-meta.conf"));
+            lose(openFile(id).resolveSibling("raft-meta.conf"), isEmptied);
 
             cluster.start(id);
 
             assertThat(cluster.member(id).applied().state().v2().store()).isEqualTo(written);
             cluster.set(cluster.leader(), "/b", "2");
             assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    private static void lose(Path file, boolean isEmptied) throws IOException {
+        Files.delete(file);
+        if (isEmptied) {
+            Files.createFile(file);
         }
     }
 

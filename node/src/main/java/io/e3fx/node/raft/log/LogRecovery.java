@@ -5,6 +5,7 @@ import io.e3fx.node.raft.settings.RaftSettings;
 import io.e3fx.node.storage.UnusableDataException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -95,17 +96,11 @@ public final class LogRecovery {
     }
 
     /**
-     * Deletes the stored Raft configurations with which Ratis cannot start. Call this after {@link #run}.
+     * Deletes the stored Raft configurations with which Ratis cannot start.
      *
      * @param repaired receives a one-line description of each repair
-     * @throws IOException with a one-line message if the member's voters are lost
      */
-    public static void repairConfiguration(
-            RaftSettings.Storage storage,
-            SnapshotFiles snapshots,
-            UUID group,
-            int maxEntryBytes,
-            Consumer<String> repaired)
+    public static void repairConfiguration(RaftSettings.Storage storage, UUID group, Consumer<String> repaired)
             throws IOException {
         // Ratis stores the voters of its first start here, and rejects a later start with others. A joining member may
         // have learned of other voters since, and KnownMembers has stored those.
@@ -113,55 +108,42 @@ public final class LogRecovery {
 
         // If the disk is full, Ratis replaces this file with an empty one.
         Path file = configurationFile(storage, group);
-        if (!Files.exists(file) || isConfigurationEntry(Files.readAllBytes(file))) {
-            return;
+        if (!hasConfiguration(file) && Files.deleteIfExists(file)) {
+            repaired.accept("deleted the unreadable " + file);
         }
-        if (!logRestoresConfiguration(storage, snapshots, maxEntryBytes)) {
-            throw votersLost("unreadable: " + file);
-        }
-        Files.delete(file);
-        repaired.accept("deleted the unreadable " + file);
     }
 
     /**
      * Throws an exception if the member has had a Raft configuration, but Ratis would fall back to the voters of its
-     * first start. Call this after {@link #repairConfiguration}, for a member that must not use those voters.
+     * first start. Call this after {@link #run}, for a member that must not use those voters.
      *
      * @throws IOException with a one-line message
      */
     public static void requireConfiguration(
             RaftSettings.Storage storage, SnapshotFiles snapshots, UUID group, int maxEntryBytes) throws IOException {
         Path file = configurationFile(storage, group);
+        long snapshotIndex = snapshots.newestEntry().getIndex();
         // A member that starts late has no configuration yet, and at most the initial snapshot, whose index is 0.
-        if (Files.exists(file) || snapshots.newestEntry().getIndex() <= 0) {
+        if (hasConfiguration(file) || snapshotIndex <= 0) {
             return;
         }
-        if (!logRestoresConfiguration(storage, snapshots, maxEntryBytes)) {
-            throw votersLost("missing: " + file);
-        }
-    }
-
-    /** Ratis writes its configuration file again when it applies a configuration entry. */
-    private static boolean logRestoresConfiguration(
-            RaftSettings.Storage storage, SnapshotFiles snapshots, int maxEntryBytes) throws IOException {
+        // Ratis writes the file again when it applies a configuration entry.
         long configurationIndex = LogFiles.in(storage.log())
                 .fold(
                         RaftLog.INVALID_LOG_INDEX,
                         maxEntryBytes,
                         (index, entry) -> entry.hasConfigurationEntry() ? entry.getIndex() : index);
-        return configurationIndex > snapshots.newestEntry().getIndex();
+        if (configurationIndex <= snapshotIndex) {
+            throw new UnusableDataException("this member cannot start because its list of voters is missing or"
+                    + " unreadable: " + file + ". Remove the member and add it again with an empty data directory."
+                    + " If the other members have no quorum, see 'Recover from a lost quorum' in the manual");
+        }
     }
 
-    private static UnusableDataException votersLost(String problem) {
-        return new UnusableDataException("this member cannot start because its list of voters is " + problem
-                + ". Remove the member and add it again with an empty data directory."
-                + " If no other member has the data, --force-new-cluster starts this one with its keys");
-    }
-
-    private static boolean isConfigurationEntry(byte[] bytes) {
+    private static boolean hasConfiguration(Path file) throws IOException {
         try {
-            return LogEntryProto.parseFrom(bytes).hasConfigurationEntry();
-        } catch (InvalidProtocolBufferException _) {
+            return LogEntryProto.parseFrom(Files.readAllBytes(file)).hasConfigurationEntry();
+        } catch (NoSuchFileException | InvalidProtocolBufferException _) {
             return false;
         }
     }

@@ -55,7 +55,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -213,9 +212,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         this.logFolder = storage.log();
         LogRecovery.checkComplete(storage, snapshots, groupId.getUuid(), appliedIndex.raftIndex());
         LogRecovery.run(storage, snapshots, groupId.getUuid(), self, log::warn);
-        if (hasStaleInitialPeers(settings, known.clusterInfo())) {
-            LogRecovery.requireConfiguration(storage, snapshots, groupId.getUuid(), limits.entryBytes());
-        }
+        LogRecovery.checkVoters(settings, snapshots, groupId.getUuid(), limits.entryBytes());
         LogRecovery.repairConfiguration(storage, groupId.getUuid(), log::warn);
         Parameters parameters = new Parameters();
         PeerCallHandler.Parts handlerParts = new PeerCallHandler.Parts(
@@ -306,18 +303,6 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                     self, "localhost", settings.port().listen().getFirst().getPort()));
         }
         return first;
-    }
-
-    /**
-     * Whether this member could elect a second leader with its {@link #initialPeers}. A member that has joined cannot,
-     * because it campaigns only with a configuration from the log.
-     */
-    private static boolean hasStaleInitialPeers(RaftSettings settings, ClusterInfo known) {
-        Set<MemberId> initial =
-                settings.cluster().initialMembers().membership().byId().keySet();
-        boolean isUnchanged = known.voters().equals(initial)
-                && known.membership().byId().keySet().equals(initial);
-        return settings.self().entry() == RaftSettings.Entry.INITIAL && !isUnchanged;
     }
 
     /**

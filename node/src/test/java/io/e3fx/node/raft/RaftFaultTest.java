@@ -266,6 +266,9 @@ class RaftFaultTest {
             assertThatThrownBy(() -> cluster.start(first))
                     .isInstanceOf(UnusableDataException.class)
                     .hasMessageContaining(file.toString());
+            lose(folder.resolve(first.text()).resolve("peers"), isEmptied);
+            assertThatThrownBy(() -> cluster.start(first), "without the known members")
+                    .isInstanceOf(UnusableDataException.class);
 
             cluster.forced.add(first);
             cluster.start(first);

@@ -1,6 +1,7 @@
 package io.e3fx.node.raft.log;
 
 import io.e3fx.node.cluster.MemberId;
+import io.e3fx.node.cluster.Membership;
 import io.e3fx.node.raft.settings.RaftSettings;
 import io.e3fx.node.storage.UnusableDataException;
 import java.io.IOException;
@@ -114,30 +115,43 @@ public final class LogRecovery {
     }
 
     /**
-     * Throws an exception if the member has had a Raft configuration, but Ratis would fall back to the voters of its
-     * first start. Call this after {@link #run}, for a member that must not use those voters.
+     * Throws an exception if Ratis would fall back to initial voters that are outdated, because the member could then
+     * elect a second leader. Call this after {@link #run}.
      *
      * @throws IOException with a one-line message
      */
-    public static void requireConfiguration(
-            RaftSettings.Storage storage, SnapshotFiles snapshots, UUID group, int maxEntryBytes) throws IOException {
-        Path file = configurationFile(storage, group);
+    public static void checkVoters(RaftSettings settings, SnapshotFiles snapshots, UUID group, int maxEntryBytes)
+            throws IOException {
+        Path file = configurationFile(settings.storage(), group);
+        // A member that has joined campaigns only with a configuration from the log.
+        if (hasConfiguration(file) || settings.self().entry() == RaftSettings.Entry.JOINED) {
+            return;
+        }
+        // Without a snapshot after the initial one, whose index is 0, the log has all configurations.
         long snapshotIndex = snapshots.newestEntry().getIndex();
-        // A member that starts late has no configuration yet, and at most the initial snapshot, whose index is 0.
-        if (hasConfiguration(file) || snapshotIndex <= 0) {
+        if (snapshotIndex <= 0) {
             return;
         }
         // Ratis writes the file again when it applies a configuration entry.
-        long configurationIndex = LogFiles.in(storage.log())
+        long configurationIndex = LogFiles.in(settings.storage().log())
                 .fold(
                         RaftLog.INVALID_LOG_INDEX,
                         maxEntryBytes,
                         (index, entry) -> entry.hasConfigurationEntry() ? entry.getIndex() : index);
-        if (configurationIndex <= snapshotIndex) {
+        if (configurationIndex <= snapshotIndex && haveMembersChanged(settings, snapshots)) {
             throw new UnusableDataException("this member cannot start because its list of voters is missing or"
                     + " unreadable: " + file + ". Remove the member and add it again with an empty data directory."
                     + " If the other members have no quorum, see 'Recover from a lost quorum' in the manual");
         }
+    }
+
+    /** Reads the whole snapshot, because the file of the known members may be lost too. */
+    private static boolean haveMembersChanged(RaftSettings settings, SnapshotFiles snapshots) throws IOException {
+        Membership initial = settings.cluster().initialMembers().membership();
+        Membership stored =
+                snapshots.readNewest(settings.heap()).orElseThrow().state().membership();
+        return !stored.removed().isEmpty()
+                || !stored.byId().keySet().equals(initial.byId().keySet());
     }
 
     private static boolean hasConfiguration(Path file) throws IOException {

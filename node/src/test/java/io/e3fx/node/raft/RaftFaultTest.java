@@ -266,6 +266,7 @@ class RaftFaultTest {
             assertThatThrownBy(() -> cluster.start(first))
                     .isInstanceOf(UnusableDataException.class)
                     .hasMessageContaining(file.toString());
+            assertThat(Files.exists(file)).as("the file is as it was").isEqualTo(isEmptied);
             lose(folder.resolve(first.text()).resolve("peers"), isEmptied);
             assertThatThrownBy(() -> cluster.start(first), "without the known members")
                     .isInstanceOf(UnusableDataException.class);
@@ -274,6 +275,8 @@ class RaftFaultTest {
             cluster.start(first);
             assertThat(cluster.member(first).applied().state().v2().store().root())
                     .isEqualTo(written.root());
+            cluster.set(cluster.leader(), "/b", "2");
+            assertThat(cluster.failures).isEmpty();
         }
     }
 

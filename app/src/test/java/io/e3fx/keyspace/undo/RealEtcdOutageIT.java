@@ -133,16 +133,50 @@ class RealEtcdOutageIT {
     void lateDeleteOfDirectoryCanBeUndoneIfItsRepetitionIsCancelled() throws Exception {
         ModelOperation delete = fill(3).delete(List.of(root + "/a"));
         run(start(delete), 0, Fault.DELAY_REQUEST);
-        link.beforeWrite(_ -> link.deliver());
-        TaskReport report = resume(delete).run(new ModelRun.Unwatched() {
-            @Override
-            public boolean isCancelled() {
-                return !link.holdsRequests();
-            }
-        });
+        assertThat(runUntilLateRequest(resume(delete)).unknownCount()).isEqualTo(3);
+        settlesAs(delete, 3);
+        undoRestoresAll(delete);
+    }
+
+    @Test
+    void lateTransactionCanBeUndoneIfContinueIsCancelledBeforeItsRepetition() throws Exception {
+        ModelOperation move = fill(200).transfer(Plan.Kind.MOVE, root + "/a", root + "/b", OnExisting.SKIP);
+        // In each pass, the first transaction has all keys, and is rejected as too large.
+        int lostCount = run(start(move), 1, Fault.DELAY_REQUEST).unknownCount();
+        assertThat(runUntilLateRequest(resume(move)).unknownCount())
+                .isPositive()
+                .isEqualTo(lostCount);
+        settlesAs(move, lostCount);
+        undoRestoresAll(move);
+    }
+
+    @Test
+    void conflictsOfAStoppedRedoWithALateTransactionAreCountedOnce() throws Exception {
+        ModelOperation delete = fill(3).delete(List.copyOf(expected.keySet()));
+        run(start(delete), 0, Fault.NONE);
+        run(undo(delete), 0, Fault.NONE);
+        run(new UndoRun(app.keys(), app.entry(delete).orElseThrow(), Direction.REDO), 0, Fault.DELAY_REQUEST);
+        TaskReport report = run(resume(delete), 0, Fault.CUT_AFTERWARDS);
+        assertThat(report.left().count()).isZero();
         assertThat(report.unknownCount()).isEqualTo(3);
         settlesAs(delete, 3);
         undoRestoresAll(delete);
+    }
+
+    @Test
+    void cancelLeavesNoDoubtOnceALostTransactionHasBeenRepeated() throws Exception {
+        ModelOperation move = fill(200).transfer(Plan.Kind.MOVE, root + "/a", root + "/b", OnExisting.SKIP);
+        run(start(move), 1, Fault.LOSE_REQUEST);
+        TaskReport report = resume(move).run(new ModelRun.Unwatched() {
+            @Override
+            public boolean isCancelled() {
+                return !cluster.snapshot(root + "/b", 0).keys().isEmpty();
+            }
+        });
+        assertThat(report.end()).isEqualTo(TaskReport.End.CANCELLED);
+        assertThat(report.unknownCount()).isZero();
+        assertThat(app.entry(move).orElseThrow().isBusy()).isFalse();
+        undoRestoresAll(move);
     }
 
     @Test
@@ -213,6 +247,17 @@ class RealEtcdOutageIT {
 
     private Job undo(ModelOperation operation) {
         return new UndoRun(app.keys(), app.entry(operation).orElseThrow(), Direction.UNDO);
+    }
+
+    /** Runs a pass, and cancels it at its first write. A delayed request of an earlier pass arrives just before. */
+    private TaskReport runUntilLateRequest(Job job) {
+        link.beforeWrite(_ -> link.deliver());
+        return job.run(new ModelRun.Unwatched() {
+            @Override
+            public boolean isCancelled() {
+                return !link.holdsRequests();
+            }
+        });
     }
 
     /** Runs a pass. A delayed request of an earlier pass arrives just before its first write. */

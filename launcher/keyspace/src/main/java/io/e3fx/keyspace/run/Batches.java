@@ -47,8 +47,8 @@ final class Batches implements Mutation.Listener {
 
     private final List<LogRecord.Directory> busyDirectories = new ArrayList<>();
 
-    /** The steps of the lost transactions of earlier passes, which could still arrive. */
-    private final BitSet sentEarlier = new BitSet();
+    /** The steps of the lost transactions of earlier passes, which could still arrive. A step that fails is removed. */
+    private final BitSet sentEarlier;
 
     private int doubtfulCount;
     private int rejectionCount;
@@ -68,8 +68,7 @@ final class Batches implements Mutation.Listener {
         this.log = log;
         this.pass = pass;
         this.task = task;
-
-        log.open().forEach(sent -> log.steps(sent).forEach(sentEarlier::set));
+        sentEarlier = openSteps();
     }
 
     /** Counts the rejected steps that a late transaction of an earlier pass may have applied. */
@@ -77,13 +76,19 @@ final class Batches implements Mutation.Listener {
         return doubtfulCount;
     }
 
-    /** Counts the unsent steps of the directories that were busy, perhaps because such a transaction had deleted them. */
+    /** Counts the steps that such a transaction may have applied, and for which this pass has reported no outcome. */
     int doubtfulPendingCount() {
-        return (int) busyDirectories.stream()
-                .flatMapToInt(LogRecord.Directory::steps)
-                .filter(sentEarlier::get)
-                .filter(step -> log.state(step) == StepState.PENDING && !log.isOpen(step))
+        BitSet steps = openSteps();
+        steps.and(sentEarlier);
+        return (int) steps.stream()
+                .filter(step -> pass.takes(log.state(step)) && !log.isOpen(step))
                 .count();
+    }
+
+    private BitSet openSteps() {
+        BitSet steps = new BitSet();
+        log.open().forEach(sent -> log.steps(sent).forEach(steps::set));
+        return steps;
     }
 
     /** The directories that could not be deleted as a whole, because they were written after the preview. */
@@ -243,8 +248,10 @@ final class Batches implements Mutation.Listener {
 
     private void fail(Unit unit, TaskFailure failure) {
         task.fail(failure, unit.keyCount());
-        if (sentEarlier.get(log.spans(unit.index()).getFirst().from())) {
+        List<LogRecord.Span> spans = log.spans(unit.index());
+        if (sentEarlier.get(spans.getFirst().from())) {
             doubtfulCount += unit.keyCount();
+            spans.forEach(span -> sentEarlier.clear(span.from(), span.to()));
         }
     }
 

@@ -100,6 +100,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
 
     private Optional<LockQueue> queue = Optional.empty();
     private Children queuedFrom = Children.none();
+    private boolean hasUnknownTtls;
     private boolean isReading;
     private boolean isVisibleReadDue;
 
@@ -339,6 +340,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
         boolean keepsOrder = status == Status.SORTED && missing.size() <= all.size() / 2;
         status = missing.isEmpty() || keepsOrder ? Status.SORTED : Status.READING;
         rows = status == Status.SORTED ? selected.sort(children, row -> sortKey(row, selected.by())) : children;
+        hasUnknownTtls = sortsByTtl() && all.stream().anyMatch(this::hasUnknownTtl);
         sortedFrom = Optional.of(children);
     }
 
@@ -388,9 +390,9 @@ public final class DirectoryTableViewModel implements AutoCloseable {
                 .map(end -> Cell.of(end.toEpochMilli()));
     }
 
-    /** Whether a sorted row has a lease that reported no TTL, as in a snapshot or in the past. */
+    /** Whether the last sort found a lease that reported no TTL, as in a snapshot or in the past. */
     public boolean hasUnknownTtls() {
-        return IntStream.range(0, rows.size()).mapToObj(rows::get).anyMatch(this::hasUnknownTtl);
+        return hasUnknownTtls;
     }
 
     private boolean hasUnknownTtl(TreeEntry row) {

@@ -81,11 +81,13 @@ public record TaskReport(
                 totals.doneCount,
                 totals.totalCount,
                 totals.applied,
-                failures.stream()
-                        .filter(failure -> !failure.isUnknown() && !failure.isFatal())
-                        .toList(),
+                failures.stream().filter(failure -> !isOutage(failure)).toList(),
                 totals.left,
                 totals.unknownCount,
                 totals.end);
+    }
+
+    private static boolean isOutage(TaskFailure failure) {
+        return failure instanceof TaskFailure.Unsuccessful && (failure.isUnknown() || failure.isFatal());
     }
 }

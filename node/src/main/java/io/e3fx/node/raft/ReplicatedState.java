@@ -280,7 +280,7 @@ final class ReplicatedState extends BaseStateMachine {
             schedule.reset();
             snapshotWriter.execute(() -> {
                 try {
-                    var _ = write();
+                    var _ = write(snapshots::writeIfSpaceRemains);
                 } catch (IOException _) {
                     // The failure is already logged, and Ratis will request another snapshot.
                 } finally {
@@ -301,7 +301,7 @@ final class ReplicatedState extends BaseStateMachine {
      * time it calls {@link #takeSnapshot()}.
      */
     CompletableFuture<Administration.Snapshot> snapshotNow() {
-        return onSnapshotWriter(this::write);
+        return onSnapshotWriter(() -> write(snapshots::write));
     }
 
     /** Implements {@link Administration#reclaimDisk}. Deletes only what a durable snapshot replaces. */
@@ -309,7 +309,7 @@ final class ReplicatedState extends BaseStateMachine {
         return onSnapshotWriter(() -> {
             // On a nearly full disk, this makes space for the new snapshot.
             snapshots.deleteOlder();
-            Administration.Snapshot written = write();
+            Administration.Snapshot written = write(snapshots::write);
             synchronized (installation) {
                 boolean isInstalling = getLifeCycleState() != LifeCycle.State.RUNNING;
                 if (isInstalling || snapshots.newestEntry().getIndex() != written.raftIndex()) {
@@ -339,12 +339,16 @@ final class ReplicatedState extends BaseStateMachine {
         return result;
     }
 
+    private interface SnapshotWrite {
+        Path write(Applied applied) throws IOException;
+    }
+
     /** Writes a snapshot of the current state. Runs on the snapshot writer thread. */
-    private Administration.Snapshot write() throws IOException {
+    private Administration.Snapshot write(SnapshotWrite files) throws IOException {
         Applied snapshot = applied;
         long startNanos = System.nanoTime();
         try {
-            Path file = snapshots.write(snapshot);
+            Path file = files.write(snapshot);
             Duration took = Duration.ofNanos(System.nanoTime() - startNanos);
             finishedIndex.set(snapshot.raftIndex());
             log.info(
@@ -372,7 +376,7 @@ final class ReplicatedState extends BaseStateMachine {
     public void close() {
         observer.stopped();
         if (schedule.isDueOnStop(latestSnapshotBytes())) {
-            var _ = snapshotNow();
+            var _ = onSnapshotWriter(() -> write(snapshots::writeIfSpaceRemains));
         }
         snapshotWriter.close();
     }

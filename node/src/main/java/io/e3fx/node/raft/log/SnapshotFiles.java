@@ -10,6 +10,7 @@ import io.e3fx.node.machine.InsufficientHeapException;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -18,6 +19,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -112,11 +114,29 @@ public final class SnapshotFiles implements StateMachineStorage {
      * @return the snapshot file
      */
     public synchronized Path write(Applied applied) throws IOException {
+        return write(applied, UnaryOperator.identity());
+    }
+
+    /** Like {@link #write}, but fails if the snapshot would {@linkplain SpaceReserve nearly fill the disk}. */
+    public synchronized Path writeIfSpaceRemains(Applied applied) throws IOException {
+        File disk = unfinished.toFile();
+        long replacedBytes = listSnapshots(folder).stream()
+                .skip(retained - 1)
+                .mapToLong(old -> old.path().toFile().length())
+                .sum();
+        // Some file systems report no size, and then no free space either.
+        if (disk.getTotalSpace() == 0) {
+            return write(applied);
+        }
+        return write(applied, out -> new SpaceReserve(out, () -> disk.getUsableSpace() + replacedBytes));
+    }
+
+    private Path write(Applied applied, UnaryOperator<OutputStream> filter) throws IOException {
         Optional<SingleFileSnapshotInfo> before = cachedLatest.get();
         String name = String.format("%016x-%016x.snap", applied.raftTerm(), applied.raftIndex());
         Path temporary = unfinished.resolve(name);
         Path target = folder.resolve(name);
-        AtomicFile.write(temporary, target, out -> AppliedCodec.write(applied, out));
+        AtomicFile.write(temporary, target, out -> AppliedCodec.write(applied, filter.apply(out)));
         deleteAllButNewest(retained);
         if (before != null) {
             cachedLatest.compareAndSet(before, newest().map(Found::info));

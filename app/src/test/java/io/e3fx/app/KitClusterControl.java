@@ -40,6 +40,7 @@ public final class KitClusterControl implements ClusterControl {
     private volatile TestCluster cluster;
     private volatile ClusterSettings settings = ClusterSettings.NONE.withNewToken();
     private volatile boolean isDeleted;
+    private volatile boolean isDiskFull;
     private final InstantSource clock;
     private final Map<String, ProcessState> statuses = new ConcurrentHashMap<>();
     private final Map<String, InjectedFault> faults = new ConcurrentHashMap<>();
@@ -78,7 +79,12 @@ public final class KitClusterControl implements ClusterControl {
                 Optional.empty(),
                 Optional.empty(),
                 false,
+                isDiskFull,
                 List.of());
+    }
+
+    public void setDiskFull(boolean isFull) {
+        isDiskFull = isFull;
     }
 
     public void delete() {

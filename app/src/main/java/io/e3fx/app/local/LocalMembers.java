@@ -98,6 +98,11 @@ public final class LocalMembers implements MemberActions {
     }
 
     @Override
+    public boolean isDiskFull() {
+        return state().isDiskFull();
+    }
+
+    @Override
     public List<String> crashCauses() {
         return isStopped() && state().hasCrashed() ? texts.crashCauses(state()) : List.of();
     }

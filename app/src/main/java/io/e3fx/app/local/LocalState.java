@@ -40,6 +40,7 @@ public sealed interface LocalState {
             Optional<String> obstacle,
             Optional<Boolean> keepsRunning,
             boolean needsSeed,
+            boolean isDiskFull,
             List<ClusterEvent.PortShifted> movedPorts)
             implements LocalState {
 
@@ -65,6 +66,10 @@ public sealed interface LocalState {
 
     default Optional<Boolean> keepsRunning() {
         return Optional.empty();
+    }
+
+    default boolean isDiskFull() {
+        return false;
     }
 
     default boolean exists() {

@@ -9,6 +9,7 @@ import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.ClusterSummary;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.StorageStatus;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -80,6 +81,7 @@ final class LocalStateReader {
                 obstacle,
                 cluster.keepsRunning(),
                 Files.exists(new ClusterFiles(cluster.folder()).seedingMarker()),
+                StorageStatus.isOnFullDisk(cluster.folder()),
                 movedPorts(status));
     }
 

@@ -96,6 +96,7 @@ public final class FakeControl implements ClusterControl {
                 Optional.empty(),
                 keepsRunning,
                 false,
+                false,
                 List.of());
     }
 

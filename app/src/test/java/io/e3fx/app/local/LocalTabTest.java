@@ -57,6 +57,18 @@ class LocalTabTest extends KitWindow {
     }
 
     @Test
+    void isDegradedWhileTheDiskIsFull() {
+        driver.open("overview");
+        control.setDiskFull(true);
+        driver.advance(Duration.ofSeconds(15));
+        driver.expect("the full disk", () -> driver.shows("Degraded") && driver.shows("The disk is full"));
+
+        control.setDiskFull(false);
+        driver.advance(Duration.ofSeconds(15));
+        driver.expect("a healthy cluster", () -> driver.shows("Healthy") && !driver.shows("The disk is full"));
+    }
+
+    @Test
     void followsAddedAndRemovedMembersOnTheSamePage() {
         Workspace page = driver.workspace();
         cluster.remove(cluster.member("m2"));

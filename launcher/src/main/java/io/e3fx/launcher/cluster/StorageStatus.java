@@ -18,7 +18,7 @@ public record StorageStatus(String cluster, Optional<SpaceQuota> quota, boolean 
 
     private static final long FULL_DISK_BYTES = 2L << 20;
 
-    static boolean isOnFullDisk(Path path) {
+    public static boolean isOnFullDisk(Path path) {
         return path.toFile().getUsableSpace() < FULL_DISK_BYTES && path.toFile().getTotalSpace() > 0;
     }
 

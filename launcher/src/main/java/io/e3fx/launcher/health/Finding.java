@@ -104,6 +104,9 @@ public sealed interface Finding {
         }
     }
 
+    /** The disk of a local cluster has no space for the next Raft log segments. */
+    record DiskFull() implements Finding {}
+
     /** Less than half of these members' databases is in use. */
     record Fragmented(List<String> members) implements Finding {}
 

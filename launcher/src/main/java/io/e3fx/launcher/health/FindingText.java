@@ -58,6 +58,7 @@ public record FindingText(String cause, Finding finding, String title, String re
                         Sizes.text(full.bytes()),
                         Sizes.text(full.quotaBytes()),
                         Sizes.text(full.bytesInUse()));
+            case Finding.DiskFull _ -> words.of("diskFull");
             case Finding.Fragmented(var members) -> words.of("fragmented", list(members));
             case Finding.UnequalQuotas(var quotas) ->
                 words.of(
@@ -122,6 +123,7 @@ public record FindingText(String cause, Finding finding, String title, String re
 
     public boolean offersReclaim() {
         return finding instanceof Finding.NearQuota
+                || finding instanceof Finding.DiskFull
                 || (finding instanceof Finding.AlarmActive alarmed && alarmed.kind() == Alarm.Kind.NOSPACE);
     }
 

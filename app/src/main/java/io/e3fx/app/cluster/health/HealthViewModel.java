@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -229,7 +230,11 @@ public final class HealthViewModel {
                 cluster.members().stream().map(ObservedMember::name).toList();
         mismatch =
                 mismatch.filter(old -> names.isEmpty() || old.groups().stream().allMatch(names::containsAll));
-        verdict.set(withoutPlannedChanges(observed, causes).with(mismatch.stream()));
+        Verdict all = withoutPlannedChanges(observed, causes).with(mismatch.stream());
+        if (actions.isDiskFull()) {
+            all = all.with(Stream.of(new Finding.DiskFull()));
+        }
+        verdict.set(all);
         Evidence evidence = session.evidence();
         committedAt.set(evidence.isCommitPeriodic() ? Optional.empty() : evidence.committedAt());
         boolean isStopped = causes.containsValue(KnownCause.CLUSTER_STOPPED);

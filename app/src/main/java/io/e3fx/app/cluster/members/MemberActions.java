@@ -102,6 +102,11 @@ public interface MemberActions {
         return Optional.empty();
     }
 
+    /** Whether the cluster is local, and its disk is full. Not observable, so poll it. */
+    default boolean isDiskFull() {
+        return false;
+    }
+
     /** Why the cluster has crashed, and what to do; empty if it has not. */
     default List<String> crashCauses() {
         return List.of();

@@ -87,6 +87,8 @@ public final class InvalidFileException extends Exception {
         NESTED_DUMP,
         /** The file has a syntax error. Message arguments: the line number, the column and the parser's message. */
         SYNTAX,
+        /** YAML is indented with a space that it reads as text. Message arguments: the line number and the character. */
+        FALSE_INDENT,
         /** A quote is not closed, or text follows the closing quote. Message argument: the line number. */
         UNCLOSED,
         /** The value of a variable starts with a backtick. Message argument: the line number. */

@@ -2,6 +2,7 @@ package io.e3fx.keyspace.formats;
 
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.keyspace.formats.NestedKeys.Scalar;
+import io.e3fx.keyspace.syntax.FalseIndents;
 import io.e3fx.keyspace.syntax.Formats;
 import java.io.FilterReader;
 import java.io.IOException;
@@ -69,6 +70,8 @@ final class YamlEvents {
     private final StreamReader stream;
     private final ParserImpl parser;
     private final long maxReplayedCount;
+    private final FalseIndents indents;
+    private Optional<FalseIndents.Space> falseIndent = Optional.empty();
 
     /** The items of all anchored nodes, with aliases expanded. */
     private final List<Item> recorded = new ArrayList<>();
@@ -98,11 +101,13 @@ final class YamlEvents {
     /**
      * Starts to parse {@code in}, which reads {@code text}.
      *
+     * @param again another reader of the text, for its indentation
      * @param maxReplayedCount bounds the expansion of aliases, which can be exponential without yielding a key
      */
-    YamlEvents(TextFile text, Reader in, long maxReplayedCount) {
+    YamlEvents(TextFile text, Reader in, Reader again, long maxReplayedCount) {
         this.text = text;
         this.maxReplayedCount = maxReplayedCount;
+        indents = new FalseIndents(again, space -> falseIndent = falseIndent.or(() -> Optional.of(space)));
         stream = new StreamReader(SETTINGS, new Input(in));
         parser = new ParserImpl(SETTINGS, stream);
     }
@@ -147,8 +152,12 @@ final class YamlEvents {
             event = parser.next();
         } catch (YamlEngineException e) {
             FileLimits.requireEntry(charactersSinceEvent - BUFFER_SIZE, stream.getLine() + 1);
+            indents.accept(e);
+            rejectFalseIndent();
             throw UserFiles.syntaxError(Formats.invalid(e, text::open));
         }
+        indents.accept(event);
+        rejectFalseIndent();
         int line = event.getStartMark().map(Mark::getLine).orElse(0) + 1;
         if (event instanceof AliasEvent alias) {
             return replay(alias, line);
@@ -162,6 +171,14 @@ final class YamlEvents {
         }
         Optional<String> tag = event instanceof CollectionStartEvent start ? start.getTag() : Optional.empty();
         return new Item(event.getEventId(), Scalar.STRING, "", tag.orElse(""), line);
+    }
+
+    private void rejectFalseIndent() throws InvalidFileException {
+        if (falseIndent.isPresent()) {
+            FalseIndents.Space space = falseIndent.get();
+            throw new InvalidFileException(
+                    Fault.FALSE_INDENT, space.line(), "U+%04X".formatted((int) space.character()));
+        }
     }
 
     private Item replay(AliasEvent alias, int line) throws InvalidFileException {

@@ -66,11 +66,12 @@ final class YamlReader {
 
     static void read(TextFile text, char separator, EntryCollector entries) throws IOException, InvalidFileException {
         try (Reader in = text.open();
+                Reader again = text.open();
                 DocumentMerge merge = new DocumentMerge(separator, entries)) {
             long maxReplayedCount = MAX_REPLAYED_EVENTS + (entries.isBounded() ? 0 : 10 * text.length());
             // Merging takes another sort, which most files do not need.
             EntrySink sink = text.mayHaveSeveralDocuments() ? merge : entries;
-            new YamlReader(new YamlEvents(text, in, maxReplayedCount), new NestedKeys(separator, entries, sink))
+            new YamlReader(new YamlEvents(text, in, again, maxReplayedCount), new NestedKeys(separator, entries, sink))
                     .readDocuments(merge, entries);
         }
     }

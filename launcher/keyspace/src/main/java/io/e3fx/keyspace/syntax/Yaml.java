@@ -384,7 +384,7 @@ final class Yaml implements FormatRules {
         return with(scalar, hasEndAdded ? value.substring(0, value.length() - 1) : value, scalar.getScalarStyle());
     }
 
-    private static Iterable<Event> parse(Reader text, boolean withComments) {
+    static Iterable<Event> parse(Reader text, boolean withComments) {
         return new Parse(settings(withComments)).parseReader(text);
     }
 

@@ -20,7 +20,27 @@ class ConnectionFlagsTest {
     private Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"import keys.json", "export keys.json", "du --json", "bench", "doctor --json"})
+    @ValueSource(strings = {"import keys.json", "export keys.json", "du --json", "bench"})
+    void stopsIfOnlyTheVariableNamesACluster(String line) throws Exception {
+        ClusterFixture.prepare(home.resolve("clusters/default"), 1);
+
+        CommandRun run = run(other, line);
+
+        assertThat(run.err())
+                .startsWith("e3fx: ETCDCTL_ENDPOINTS (" + other + ") does not name the local cluster 'default'")
+                .contains("--endpoints", "--cluster default");
+        run.assertStatus(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "import keys.json default",
+                "export keys.json -c default",
+                "du default",
+                "bench default",
+                "doctor --json"
+            })
     void warnsIfTheVariableNamesAnotherCluster(String line) throws Exception {
         ClusterFixture.prepare(home.resolve("clusters/default"), 1);
 
@@ -51,7 +71,7 @@ class ConnectionFlagsTest {
     @Test
     void doesNotPrintAPasswordInTheVariable() {
         assertThat(run("http://root:secret@" + other, "du").err())
-                .contains("ETCDCTL_ENDPOINTS is ignored")
+                .contains("ETCDCTL_ENDPOINTS does not name")
                 .doesNotContain("secret");
     }
 

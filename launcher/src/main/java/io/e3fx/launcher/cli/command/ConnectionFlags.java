@@ -175,6 +175,19 @@ public final class ConnectionFlags {
         return target(urls, members, limits(), files, credentials());
     }
 
+    /** Fails if the command would use a local cluster by default, while {@code ETCDCTL_ENDPOINTS} names another. */
+    public void requireClearTarget(Optional<String> cluster) throws CommandFailure, ClusterException {
+        if (cluster.isPresent() || endpoints().isPresent()) {
+            return;
+        }
+        KnownCluster local = context.cluster(cluster);
+        Optional<String> other = otherEndpoints(local.endpoints());
+        if (other.isPresent()) {
+            throw new CommandFailure(other.get() + " does not name the local cluster '" + local.name()
+                    + "': pass --endpoints with those addresses, or --cluster " + local.name());
+        }
+    }
+
     /** Warns if {@code ETCDCTL_ENDPOINTS} names none of the members of the local cluster that the command uses. */
     public void warnOfOtherCluster(KnownCluster local) {
         otherEndpoints(local.endpoints())

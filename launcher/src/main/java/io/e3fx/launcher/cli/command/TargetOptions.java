@@ -59,6 +59,7 @@ public final class TargetOptions {
     public Target resolve(Optional<String> cluster)
             throws CommandFailure, ClusterException, IOException, InterruptedException {
         validate();
+        connection.requireClearTarget(cluster);
         Target target = connection.resolve(cluster, ApiVersion.V3);
         return new Target(target.name(), target.members(), target.options().withSeparator(separator));
     }

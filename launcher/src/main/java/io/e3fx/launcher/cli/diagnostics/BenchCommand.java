@@ -131,6 +131,7 @@ public final class BenchCommand extends Subcommand {
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException, IOException {
         Rounds wanted = validatedRounds();
+        connection.requireClearTarget(cluster.name());
         List<Target> targets = new ArrayList<>(List.of(connection.resolve(cluster.name(), api())));
         if (compared.isPresent()) {
             targets.add(connection.remote("--compare", compared.get()));

@@ -122,7 +122,8 @@ public final class WriteGate {
         confirm(impact, SAVE, describe, change);
     }
 
-    private void confirm(Impact impact, String name, Consumer<Form> describe, Runnable change) {
+    /** Like {@link #confirm(Impact, Consumer, Runnable)}. {@code name} names the texts of the question about one key. */
+    public void confirm(Impact impact, String name, Consumer<Form> describe, Runnable change) {
         if (!asks(impact, confirmed)) {
             change.run();
             return;

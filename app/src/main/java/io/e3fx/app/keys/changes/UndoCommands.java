@@ -2,8 +2,13 @@ package io.e3fx.app.keys.changes;
 
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Impact;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.diff.ComparisonView;
+import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.Stored;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
@@ -14,6 +19,7 @@ import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.undo.Change;
 import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.LoggedEntry;
@@ -151,7 +157,37 @@ public final class UndoCommands implements UndoViewModel.Prompts {
                 .map(key -> key.toString(separator))
                 .toList();
         String question = direction == Direction.UNDO ? "review.undo" : "review.redo";
-        page.gate().confirm(impact(entry, direction), question, what, keys, entry.keyCount(direction), proceed);
+        Impact impact = impact(entry, direction);
+        Optional<Change> edit = onlyEdit(entry);
+        if (edit.isPresent()) {
+            page.gate().confirm(impact, question, form -> addDiff(form, what, edit.get(), direction), proceed);
+        } else {
+            page.gate().confirm(impact, question, what, keys, entry.keyCount(direction), proceed);
+        }
+    }
+
+    /** The entry's change, if it has only replaced one value. */
+    private static Optional<Change> onlyEdit(JournalEntry entry) {
+        if (entry instanceof LoggedEntry || entry.items().size() != 1) {
+            return Optional.empty();
+        }
+        return Optional.of(entry.items().getFirst().change())
+                .filter(change -> change.kind() == Change.Kind.VALUE_CHANGED);
+    }
+
+    /** My changes shows the change as it was made, which is the reverse of what its undo writes. */
+    private void addDiff(Form form, String what, Change edit, Direction direction) {
+        Bytes before = edit.before().flatMap(Stored::value).orElse(Bytes.EMPTY);
+        Bytes after = edit.after().flatMap(Stored::value).orElse(Bytes.EMPTY);
+        ComparisonView comparison =
+                new ComparisonView(page.context().background(), page.context().texts());
+        comparison.show(
+                page.cluster().access().display(edit.key()),
+                direction == Direction.UNDO
+                        ? page.context().decrypted(edit.key(), after, before)
+                        : page.context().decrypted(edit.key(), before, after));
+        form.add(Nodes.paragraph(what, "dialog-path"));
+        comparison.addTo(form).focusingCancel().withoutDefaultButton();
     }
 
     /** An undo or redo asks no more than its change did. */

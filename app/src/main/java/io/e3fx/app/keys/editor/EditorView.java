@@ -370,8 +370,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                                     ? "compare.own"
                                     : "compare.theirs",
                             Texts.number(theirs.modRevision())),
-                    text,
-                    theirs.value().orElse(Bytes.EMPTY));
+                    theirs.value().orElse(Bytes.EMPTY),
+                    text);
             return comparison.get().view();
         }
         return compared(base, text);

@@ -9,7 +9,6 @@ import io.e3fx.app.session.history.PastKeys;
 import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Table;
-import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.app.ui.value.ValuePane;
@@ -47,10 +46,10 @@ import javafx.scene.layout.Region;
 /** Lists the versions of a key with what each changed, restores the selected one, and compares two selected ones. */
 final class HistoryDialog extends PastDialog<PastKeys.Changes> {
 
-    /** The version with which the selected one is compared. */
+    /** The version with which the selected one is compared. Only {@code CURRENT} shows what a restore writes. */
     private enum Other {
-        PREVIOUS,
-        CURRENT
+        CURRENT,
+        PREVIOUS
     }
 
     private final TreePath key;
@@ -59,7 +58,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
     private final long firstSelected;
     private final ListView<Event> changes = list("versions", this::line, PastDialog::icon);
     private final ChangeSummaries<Event> summaries;
-    private final ObjectProperty<Other> comparedWith = new SimpleObjectProperty<>(Other.PREVIOUS);
+    private final ObjectProperty<Other> comparedWith = new SimpleObjectProperty<>(Other.CURRENT);
     private final ValuePane value;
     private final ComparisonView comparison;
     private final Label leaseNote = message("");
@@ -114,7 +113,8 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                 List.of(Other.values()),
                 comparedWith,
                 other -> ui.named("other." + other, new ToggleButton(), Styles.SMALL));
-        others.disableProperty().bind(Bindings.size(selectedVersions()).greaterThan(1));
+        others.disableProperty()
+                .bind(Bindings.createBooleanBinding(() -> restored().isEmpty(), selectedVersions()));
         Label hint = Nodes.paragraph(ui.text("two"), "remark");
         hint.visibleProperty().bind(Bindings.size(changes.getItems()).greaterThan(1));
         content()
@@ -124,11 +124,14 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                         Nodes.row("past-version", Nodes.unshrinkable(others), hint, Nodes.spacer(), browse),
                         comparison,
                         leaseNote);
-        comparedWith.subscribe((_, _) -> showDifference());
+        comparedWith.subscribe((_, _) -> showSelected());
         changes.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
         scope().watch(page.cluster().statusProperty(), _ -> updateTimes());
         selectedVersions().subscribe(this::showSelected);
-        action().visibleProperty().subscribe((_, _) -> offerPrevious());
+        action().visibleProperty().subscribe((_, mayRestore) -> {
+            comparedWith.set(mayRestore ? Other.CURRENT : Other.PREVIOUS);
+            offerPrevious();
+        });
         showSelected();
         read();
     }
@@ -228,6 +231,22 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         return changes.getItems().getFirst();
     }
 
+    /** The version that one of the buttons would restore. */
+    private Optional<Event> restored() {
+        return showsLastOverwrite() ? Optional.of(changes.getItems().get(1)) : selectedOldValue();
+    }
+
+    private Optional<Event> selectedOldValue() {
+        return selected()
+                .filter(_ -> selectedVersions().size() == 1)
+                .filter(change -> change.node().value().isPresent() && !change.equals(latestChange()));
+    }
+
+    /** Whether the diff leads from the current value to the restored one. No button writes below another diff. */
+    private boolean showsRestore() {
+        return comparedWith.get() == Other.CURRENT && restored().isPresent();
+    }
+
     private void showSelected() {
         Optional<Bytes> then = selected().flatMap(change -> change.node().value());
         value.show(
@@ -250,10 +269,13 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
                     ui.text("difference.two", oldest.revision(), change.revision()),
                     oldest.node().value(),
                     then);
-        } else if (comparedWith.get() == Other.CURRENT) {
-            KeyNode latest = latestChange().node();
+        } else if (showsRestore()) {
+            Event restored = restored().orElseThrow();
             String title = latestChange().isDelete() ? "difference.gone" : "difference";
-            compare(ui.text(title, Texts.number(latest.modRevision())), then, latest.value());
+            compare(
+                    ui.text(title, latestChange().revision(), restored.revision()),
+                    latestChange().node().value(),
+                    restored.node().value());
         } else {
             boolean isKnown = previous.isPresent() || change.isCreate();
             compare(ui.text(isKnown ? "difference.previous" : "difference.oldest", change.revision()), previous, then);
@@ -267,10 +289,7 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
 
     /** Offers the restore once it is known what happens to the key's lease, with a warning if that needs consent. */
     private void showAction() {
-        boolean isRestorable = selected()
-                .filter(_ -> selectedVersions().size() == 1)
-                .filter(change -> change.node().value().isPresent() && !change.equals(latestChange()))
-                .isPresent();
+        boolean isRestorable = showsRestore() && selectedOldValue().isPresent();
         Optional<RestoredLease> lease = isRestorable
                 ? leases.restored(
                         selectedLease(),
@@ -284,14 +303,19 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
         leaseNote.setText(lease.map(this::leaseText).orElse(""));
         Nodes.show(leaseNote, !leaseNote.getText().isEmpty());
         setDestructive(needsConsent);
-        action().setText(ui.text(needsConsent ? "anyway" : "action"));
-        action().setDisable(lease.isEmpty());
+        if (restored().isPresent() && !showsRestore()) {
+            action().setText(ui.text("preview"));
+            action().setDisable(false);
+        } else {
+            action().setText(ui.text(needsConsent ? "anyway" : "action"));
+            action().setDisable(lease.isEmpty());
+        }
         offerPrevious();
     }
 
     /** The action is hidden while the user may not restore the key. */
     private void offerPrevious() {
-        Nodes.show(restorePrevious, action().isVisible() && showsLastOverwrite());
+        Nodes.show(restorePrevious, action().isVisible() && showsRestore() && showsLastOverwrite());
     }
 
     /** Whether only the newest version is selected, and has replaced a value that is listed. */
@@ -327,6 +351,10 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
 
     @Override
     protected void send() {
+        if (!showsRestore()) {
+            comparedWith.set(Other.CURRENT);
+            return;
+        }
         Bytes old = selected().flatMap(change -> change.node().value()).orElse(Bytes.EMPTY);
         Ttl ttl = leases.restored(selectedLease(), 0).orElseThrow().ttl();
         long newest = latestChange().node().modRevision();

@@ -438,7 +438,7 @@ class EverydayTasksTest extends EditorWindow {
     }
 
     private void enterNewName(String name) {
-        driver.expect("the dialog", () -> driver.hasFocus("#transfer-place"));
+        driver.expect("the dialog", () -> driver.hasFocus("#transfer-place") || driver.hasFocus("#new-path"));
         driver.type(name);
         driver.press(KeyCode.ENTER);
     }

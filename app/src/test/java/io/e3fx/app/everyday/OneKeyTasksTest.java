@@ -2,12 +2,16 @@ package io.e3fx.app.everyday;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.EditorWindow;
 import io.e3fx.app.page.AppCommand;
+import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.client.ApiVersion;
+import java.util.Base64;
+import java.util.HexFormat;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The quick paths for one key write what they show. */
 class OneKeyTasksTest extends EditorWindow {
@@ -54,6 +58,59 @@ class OneKeyTasksTest extends EditorWindow {
         driver.click("#dialog-action");
 
         assertThat(get(CONFIG)).contains("true");
+    }
+
+    @Test
+    void secondRecordNeverHasTheOldAddress() {
+        put("/dns/x1", "10.0.1.100");
+        connect();
+        focusKey("/dns/x1");
+
+        driver.press(KeyCode.SHORTCUT, KeyCode.D);
+        driver.expect("the dialog", () -> driver.hasFocus("#new-path"));
+        driver.type("x2");
+        driver.press(KeyCode.TAB);
+        driver.press(KeyCode.END);
+        driver.press(KeyCode.BACK_SPACE);
+        driver.type("1");
+        driver.press(KeyCode.SHORTCUT, KeyCode.S);
+
+        assertThat(get("/dns/x2")).isEqualTo("10.0.1.101");
+        assertThat(cluster.entry("/dns/x2").orElseThrow().version()).isOne();
+        assertThat(get("/dns/x1")).isEqualTo("10.0.1.100");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"efbbbf610d0a620a", "ff00fe", "7b2261223a20225c7534653061227d"})
+    void duplicateKeepsBytesAndLease(String hex) {
+        byte[] bytes = HexFormat.of().parseHex(hex);
+        cluster.http("POST", "/v3/lease/grant", "{\"ID\":77,\"TTL\":600}");
+        callKv(
+                "put",
+                "{\"key\":\"L2E=\",\"lease\":77,\"value\":\"%s\"}"
+                        .formatted(Base64.getEncoder().encodeToString(bytes)));
+        connect();
+        focusKey("/a");
+
+        driver.choose(AppCommand.DUPLICATE);
+        driver.click("Create key");
+
+        assertThat(stored("/a-copy")).isEqualTo(bytes);
+        assertThat(cluster.entry("/a-copy").orElseThrow().lease()).isEqualTo(77);
+    }
+
+    @Test
+    void buttonThatRenamesSaysSo() {
+        put("/a", "1");
+        connect();
+        focusKey("/a");
+
+        driver.choose(AppCommand.RENAME);
+        driver.enter("#transfer-place", "/b");
+        assertThat(driver.shows("Continue")).isFalse();
+        driver.click("Rename");
+
+        assertThat(get("/b")).isEqualTo("1");
     }
 
     private void openConfigInProduction() {

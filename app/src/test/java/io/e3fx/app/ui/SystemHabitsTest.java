@@ -93,7 +93,7 @@ class SystemHabitsTest extends EditorWindow {
     void enterRunsTheActionAgainAfterCancelHasLostTheFocus() {
         driver.choose(AppCommand.DUPLICATE);
         driver.tabTo("#dialog-cancel");
-        driver.enter("#transfer-place", "/app/copy");
+        driver.enter("#new-path", "/app/copy");
 
         driver.press(KeyCode.ENTER);
 

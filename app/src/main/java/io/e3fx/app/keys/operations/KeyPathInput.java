@@ -27,7 +27,7 @@ final class KeyPathInput {
     /** Applies the rules to a field that holds its suggestion. Returns a note that is visible while a segment is empty. */
     static Label install(TextField field, ConnectionSettings connection, Texts texts) {
         String separator = String.valueOf(connection.separator());
-        field.setTextFormatter(new TextFormatter<>(new KeyPathInput(field.getText(), separator)::filter));
+        suggest(field, field.getText(), connection);
         Label note = Nodes.paragraph(texts.get("new.path.emptySegment", separator.repeat(2)), "dialog-sentence");
         note.setId("path-note");
         note.setGraphic(new IconView(Icon.WARNING));
@@ -36,6 +36,14 @@ final class KeyPathInput {
         field.textProperty()
                 .subscribe(text -> Nodes.show(note, keepsEmptySegments && text.contains(separator.repeat(2))));
         return note;
+    }
+
+    /** Replaces the field's suggestion. */
+    static void suggest(TextField field, String path, ConnectionSettings connection) {
+        field.setTextFormatter(null);
+        field.setText(path);
+        KeyPathInput rules = new KeyPathInput(path, String.valueOf(connection.separator()));
+        field.setTextFormatter(new TextFormatter<>(rules::filter));
     }
 
     private TextFormatter.Change filter(TextFormatter.Change change) {

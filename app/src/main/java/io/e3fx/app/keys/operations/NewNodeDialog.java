@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.operations;
 
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.changes.ChangeIntent;
 import io.e3fx.app.session.changes.ChangeKind;
@@ -9,6 +10,7 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.TtlText;
 import io.e3fx.app.v2.V2Writes;
 import io.e3fx.client.Bytes;
@@ -19,15 +21,18 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.CreateInOrder;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.io.File;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.stage.FileChooser;
 import javafx.stage.Window;
@@ -76,6 +81,7 @@ public final class NewNodeDialog extends RequestDialog {
     private final ValueField value;
     private final TextField ttl = new TextField();
     private Node firstFocus = path;
+    private boolean suggestsName;
 
     /**
      * Creates the dialog.
@@ -99,7 +105,7 @@ public final class NewNodeDialog extends RequestDialog {
         // A field selects its whole text when it gets the focus without a click. The user only adds a name.
         path.focusedProperty().subscribe((_, isFocused) -> {
             if (isFocused && !path.isPressed()) {
-                context.background().mailbox().post(path::end);
+                context.background().mailbox().post(this::selectName);
             }
         });
 
@@ -119,6 +125,36 @@ public final class NewNodeDialog extends RequestDialog {
             append(Nodes.column("field", value, new HBox(Nodes.spacer(), fromFile)));
         }
         append(ui.field("ttl", ttl));
+        window().addEventFilter(KeyEvent.KEY_PRESSED, this::createOnSave);
+    }
+
+    private void createOnSave(KeyEvent press) {
+        if (Shortcuts.of(AppCommand.SAVE.shortcut().orElseThrow()).match(press) && !action().isDisabled()) {
+            press.consume();
+            action().fire();
+        }
+    }
+
+    /** Selects a suggested name, so that typing replaces it. Otherwise the user continues at the end. */
+    private void selectName() {
+        int start = suggestsName ? path.getText().lastIndexOf(connection.separator()) + 1 : path.getLength();
+        path.selectRange(start, path.getLength());
+        suggestsName = false;
+    }
+
+    /** Shows the dialog with the exact bytes of another key, and with its lease or its remaining TTL. */
+    public void showCopy(KeyRow source, TreePath suggestion) {
+        KeyPathInput.suggest(path, suggestion.toString(), connection);
+        suggestsName = true;
+        value.set(source.value().orElse(Bytes.EMPTY));
+        if (source.lease() != 0) {
+            ttl.setText(Lease.hexId(source.lease()));
+        } else {
+            source.expiration()
+                    .map(end -> Duration.between(context.clock().instant(), end))
+                    .ifPresent(left -> ttl.setText(Long.toString(Math.max(1, left.toSeconds()))));
+        }
+        show();
     }
 
     /** Shows the dialog with this path entered, so that the user starts with the value. */

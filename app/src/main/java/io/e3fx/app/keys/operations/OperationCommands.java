@@ -92,7 +92,6 @@ public final class OperationCommands implements TreeDrops {
 
     public void register(CommandTable table) {
         table.on(AppCommand.RENAME, this::rename)
-                .on(AppCommand.DUPLICATE, this::duplicate)
                 .on(AppCommand.TTL, () -> ttls.ask(cluster.selection()))
                 .on(AppCommand.WRITE, this::write);
     }
@@ -298,11 +297,14 @@ public final class OperationCommands implements TreeDrops {
         return access.isUndoable(number) && undo.allows(number, Direction.UNDO);
     }
 
-    private void duplicate() {
-        Bytes suffix = Bytes.of(page.text("transfer.copy.suffix"));
-        askForPlace(
-                source -> TreePath.of(source.bytes().concat(suffix), source.separator()),
-                TransferDialog.Request::duplicate);
+    /** Asks where the copies of the selected keys go, and previews them. */
+    public void duplicate() {
+        askForPlace(this::pathOfCopy, TransferDialog.Request::duplicate);
+    }
+
+    /** Suggests the path of a duplicate. */
+    public TreePath pathOfCopy(TreePath source) {
+        return TreePath.of(source.bytes().concat(Bytes.of(page.text("transfer.copy.suffix"))), source.separator());
     }
 
     private void rename() {

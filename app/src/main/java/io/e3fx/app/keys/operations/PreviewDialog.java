@@ -156,6 +156,11 @@ public abstract class PreviewDialog extends RequestDialog {
                 : selected.plannedText(texts);
     }
 
+    /** The action's label while there is no preview. */
+    protected String readText() {
+        return texts.get("differences.look");
+    }
+
     /** What the action may change while there is no preview. Any but {@code NONE} shows production's line. */
     protected Impact impactOfReading() {
         return Impact.NO_KEY;
@@ -284,7 +289,7 @@ public abstract class PreviewDialog extends RequestDialog {
             action().setText(texts.get("differences.copy"));
             return;
         }
-        action().setText(offersPlan ? actionText(selected) : texts.get("differences.look"));
+        action().setText(offersPlan ? actionText(selected) : readText());
         action().setDisable(state.get() != State.OUTDATED && plan.isEmpty());
     }
 

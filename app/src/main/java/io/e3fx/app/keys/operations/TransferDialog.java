@@ -34,7 +34,7 @@ import javafx.stage.Window;
 
 /**
  * Asks where to move or copy keys, and previews the plan before applying it. A single key whose target does not exist
- * is renamed or duplicated without a preview, but only if the user has entered its destination here.
+ * is renamed without a preview, but only if the user has entered its destination here. The button then says Rename.
  */
 final class TransferDialog extends PreviewDialog {
 
@@ -168,8 +168,10 @@ final class TransferDialog extends PreviewDialog {
         this.computePlan = computePlan;
         this.context = context;
         this.start = start;
-        // Copy to always has a preview, in which the value can be changed before it is written.
-        mayRunUnseen = !request.isComplete() && request.command() != Command.COPY_TO;
+        boolean isOneKey = request.isDestinationFullPath()
+                && !isDirectory.test(request.sources().getFirst());
+        // A copy always has a preview, in which the value can be changed before it is written.
+        mayRunUnseen = isOneKey && !request.isComplete() && request.activity() == Activity.MOVE;
         destination.setId("transfer-place");
         destination.setText(request.destination().toString());
         destination.setPrefColumnCount(36);
@@ -184,9 +186,7 @@ final class TransferDialog extends PreviewDialog {
                 Nodes.row("connect-row", Nodes.unshrinkable(Nodes.label(text("restoreKeys.from"), "remark")), from),
                 fields,
                 KeyPathInput.install(destination, targetSettings, context.texts()));
-        boolean isOneKey = request.isDestinationFullPath()
-                && !isDirectory.test(request.sources().getFirst());
-        if (!isOneKey || !mayRunUnseen) {
+        if (!mayRunUnseen) {
             widenForTable();
         }
     }
@@ -254,7 +254,12 @@ final class TransferDialog extends PreviewDialog {
         return Optional.of(action());
     }
 
-    /** One key may be transferred without a preview. */
+    @Override
+    protected String readText() {
+        return mayRunUnseen ? text("transfer.rename.action") : super.readText();
+    }
+
+    /** One key may be renamed without a preview. */
     @Override
     protected Impact impactOfReading() {
         return goesElsewhere() ? Impact.NONE : Impact.ONE_KEY;

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell.workspace;
 
+import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.keys.browser.DirectoryView;
 import io.e3fx.app.keys.editor.EditorActions;
 import io.e3fx.app.keys.history.HistoryCommands;
@@ -21,12 +22,15 @@ import io.e3fx.app.session.changes.ChangeIntent;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.connection.Trait;
+import io.e3fx.app.ui.Dialogs;
 import io.e3fx.app.ui.Impact;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.undo.JournaledKeys;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.layout.BorderPane;
@@ -59,6 +63,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         SaveAllDialog.register(table, page, operations);
         table.on(AppCommand.NEW_KEY, () -> newKey(cluster.selectedDirectory()))
                 .on(AppCommand.NEW_IN_ORDER, () -> create(NewNodeDialog.Kind.IN_ORDER, cluster.selectedDirectory()))
+                .on(AppCommand.DUPLICATE, this::duplicate)
                 .on(AppCommand.DELETE, this::deleteSelected)
                 .on(AppCommand.SAVE_VALUE, () -> page.withSelectedNode(this::saveValue))
                 .on(AppCommand.REFRESH, this::refresh)
@@ -174,6 +179,45 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
     void createMissing(TreePath key) {
         if (page.safeguard().mayWrite()) {
             newDialog(NewNodeDialog.Kind.KEY, key.parent()).showFor(key);
+        }
+    }
+
+    /** One key is duplicated in New key, so that the copy can be changed before any client sees it. */
+    private void duplicate() {
+        List<TreePath> sources = cluster.selection().paths();
+        if (sources.size() != 1 || cluster.isDirectory(sources.getFirst())) {
+            operations.duplicate();
+            return;
+        }
+        TreePath source = sources.getFirst();
+        Optional<KeyNode> loaded = cluster.editor().stateProperty().get().latest();
+        if (loaded.isPresent() && loaded.get().path().equals(source)) {
+            duplicate(loaded.get());
+            return;
+        }
+        var _ = page.context()
+                .background()
+                .request(
+                        () -> cluster.access().findInTree(source),
+                        found -> duplicateIfSelected(source, found),
+                        page::warn);
+    }
+
+    private void duplicateIfSelected(TreePath source, Optional<KeyNode> found) {
+        boolean isStillWanted = cluster.selection().paths().equals(List.of(source));
+        if (isStillWanted && !Dialogs.isAnyOpen(page.host().window())) {
+            found.ifPresentOrElse(this::duplicate, () -> warn(page.text("editor.gone.UNKNOWN", source)));
+        }
+    }
+
+    private void duplicate(KeyNode source) {
+        // The preview masks a Secret, and warns of a value that Kubernetes cannot read under another key.
+        boolean isOfKubernetes = source.value().flatMap(ByteKind::summary).isPresent();
+        if (isOfKubernetes || !(source instanceof KeyRow row)) {
+            operations.duplicate();
+        } else if (page.safeguard().mayWrite()) {
+            TreePath copy = operations.pathOfCopy(row.path());
+            newDialog(NewNodeDialog.Kind.KEY, copy.parent()).showCopy(row, copy);
         }
     }
 

@@ -31,7 +31,7 @@ class EarlyTypingWindowTest extends EditorWindow {
         releaseAndSave(create);
         assertThat(get("/new")).isEqualTo("a\u4f60");
 
-        Hold copy = submit(AppCommand.DUPLICATE, "#transfer-place", "/copy");
+        Hold copy = submit(AppCommand.DUPLICATE, "#new-path", "/copy");
         send(pressed("END"), typed("b"), typed("x"), pressed("BACK_SPACE"));
         releaseAndSave(copy);
         assertThat(get("/copy")).isEqualTo("a\u4f60b");
@@ -73,9 +73,10 @@ class EarlyTypingWindowTest extends EditorWindow {
     void reachesNoKeyIfTheWriteFails() {
         cluster.traffic().beforeNext(SentRequest::isWrite, () -> put("/copy", "theirs"));
         run(AppCommand.DUPLICATE);
-        driver.enter("#transfer-place", "/copy");
+        driver.enter("#new-path", "/copy");
         send(pressed("ENTER"), typed("x"));
         driver.expect("the other value", () -> get("/copy").equals("theirs"));
+        driver.click("#dialog-cancel");
 
         send(pressed("END"), typed("2"));
 

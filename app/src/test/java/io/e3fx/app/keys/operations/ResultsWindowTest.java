@@ -70,6 +70,7 @@ class ResultsWindowTest extends KitWindow {
         openPage(ApiVersion.V2);
 
         transfer(AppCommand.RENAME, "/empty", "/other");
+        driver.click("#dialog-action");
 
         expectToast("Changed 1 directory.", Styles.SUCCESS);
     }

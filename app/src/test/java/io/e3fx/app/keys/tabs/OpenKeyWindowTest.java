@@ -129,7 +129,7 @@ class OpenKeyWindowTest extends KitWindow {
 
     private void transfer(AppCommand command, String target) {
         driver.choose(command);
-        driver.enter("#transfer-place", target);
+        driver.enter(command.equals(AppCommand.DUPLICATE) ? "#new-path" : "#transfer-place", target);
         confirm();
     }
 

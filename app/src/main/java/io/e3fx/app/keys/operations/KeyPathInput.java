@@ -51,6 +51,9 @@ final class KeyPathInput {
             return change;
         }
         if (startsFullPath(change)) {
+            if (directory.startsWith(separator) && repeatsFirstSegment(change.getText())) {
+                change.setText(separator + change.getText().stripLeading());
+            }
             change.setRange(0, change.getRangeEnd());
             change.selectRange(change.getText().length(), change.getText().length());
         }
@@ -61,12 +64,17 @@ final class KeyPathInput {
 
     private boolean startsFullPath(TextFormatter.Change change) {
         String added = change.getText().stripLeading();
-        boolean repeatsDirectory = !directory.isEmpty() && added.startsWith(directory);
-        if (!added.startsWith(separator) && !repeatsDirectory) {
+        if (!added.startsWith(separator) && !repeatsFirstSegment(added)) {
             return false;
         }
         String before = change.getControlText().substring(0, change.getRangeStart());
         boolean isPastedAfterSuggestion = added.length() > 1 && before.equals(suggestion);
         return before.equals(directory) || isPastedAfterSuggestion;
+    }
+
+    private boolean repeatsFirstSegment(String added) {
+        String relative = directory.startsWith(separator) ? directory.substring(1) : directory;
+        String first = relative.substring(0, relative.indexOf(separator) + 1);
+        return first.length() > 1 && added.stripLeading().startsWith(first);
     }
 }

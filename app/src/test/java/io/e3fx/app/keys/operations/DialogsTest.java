@@ -132,6 +132,9 @@ class DialogsTest {
         "/app, /shop/port, false, /shop/port",
         "/app, /shop/port, true, /shop/port",
         "app, app/port, true, app/port",
+        "app/db/main, app/cache/port, true, app/cache/port",
+        "/app/db, app/cache/port, true, /app/cache/port",
+        "app/db, apple/port, true, app/db/apple/port",
         "/app, db/port, false, /app/db/port",
         "/app, /app//port, false, /app//port",
         "/, //port, false, //port"

@@ -1,13 +1,16 @@
 package io.e3fx.launcher.transfer;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.destination.PlanItem;
+import io.e3fx.keyspace.disk.LazyList;
 import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.keyspace.plan.Differences;
-import io.e3fx.keyspace.plan.OnExisting;
+import io.e3fx.keyspace.plan.KeyDifference;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanRun;
@@ -20,10 +23,12 @@ import io.e3fx.keyspace.tree.TreePlanner;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 
 /**
  * Imports a file into a v3 cluster. Blocks; used by one thread at a time.
@@ -41,7 +46,8 @@ public final class FileImport implements AutoCloseable {
 
     private Optional<DatabaseGauge> gauge;
     private LongConsumer progress = _ -> {};
-    private Optional<Plan> planned = Optional.empty();
+    private Optional<Differences> compared = Optional.empty();
+    private boolean replacesLists;
 
     /**
      * Prepares the import.
@@ -64,6 +70,11 @@ public final class FileImport implements AutoCloseable {
         gauge = other;
     }
 
+    /** Lets the import delete the keys that a list has only in the cluster. Otherwise such a key rejects the file. */
+    public void setReplacesLists(boolean replaces) {
+        replacesLists = replaces;
+    }
+
     /** Sets the listener that receives how many of the file's keys have been checked or applied. */
     public void onProgress(LongConsumer listener) {
         progress = listener;
@@ -74,8 +85,24 @@ public final class FileImport implements AutoCloseable {
         check.accept(plan());
     }
 
-    /** Rejects a dump without values if it would empty an existing key. */
-    public void requireValues() throws EtcdException, InterruptedException, InvalidFileException {
+    /** Returns the keys that the file's lists have only in the cluster. Reading an element blocks. */
+    public List<Key> leftoverKeys() throws EtcdException, InterruptedException {
+        Differences differences = differences();
+        return LazyList.of(
+                differences.rows(KeyDifference.Kind.ONLY_IN_TARGET).stream(),
+                row -> differences.get(row).key());
+    }
+
+    /** Rejects a file that would mix the items of a list, and a dump without values that would empty a key. */
+    public void requireSafe() throws EtcdException, InterruptedException, InvalidFileException {
+        List<Key> leftovers = leftoverKeys();
+        if (!leftovers.isEmpty() && !replacesLists) {
+            String names = leftovers.stream()
+                    .limit(Losses.MAX_NAMES)
+                    .map(key -> key.bytes().toString())
+                    .collect(Collectors.joining(", ", "", leftovers.size() > Losses.MAX_NAMES ? ", \u2026" : ""));
+            throw new InvalidFileException(InvalidFileException.Fault.LEFTOVER_KEYS, leftovers.size(), names);
+        }
         BitSet rows = Differences.blankedRows(plan(), file.losses());
         if (!rows.isEmpty()) {
             throw new InvalidFileException(
@@ -86,13 +113,16 @@ public final class FileImport implements AutoCloseable {
     }
 
     private Plan plan() throws EtcdException, InterruptedException {
-        if (planned.isEmpty()) {
-            planned = Optional.of(new TreePlanner(keys, OperationLimits.defaults(), clock)
+        return differences().planOfAll();
+    }
+
+    private Differences differences() throws EtcdException, InterruptedException {
+        if (compared.isEmpty()) {
+            compared = Optional.of(new TreePlanner(keys, OperationLimits.defaults(), clock)
                     .withProgress(read -> progress.accept(read.doneCount()))
-                    .planImport(file, kind)
-                    .with(OnExisting.OVERWRITE));
+                    .compareFile(file, kind));
         }
-        return planned.orElseThrow();
+        return compared.orElseThrow();
     }
 
     /**
@@ -103,7 +133,7 @@ public final class FileImport implements AutoCloseable {
      */
     public boolean apply(Consumer<KeyTally> applied, Consumer<TaskFailure> failed)
             throws EtcdException, InterruptedException, InvalidFileException {
-        requireValues();
+        requireSafe();
         TaskReport report = run(plan());
         applied.accept(report.applied());
         report.failures().forEach(failed);
@@ -134,6 +164,6 @@ public final class FileImport implements AutoCloseable {
 
     @Override
     public void close() {
-        planned.ifPresent(Plan::close);
+        compared.ifPresent(Differences::close);
     }
 }

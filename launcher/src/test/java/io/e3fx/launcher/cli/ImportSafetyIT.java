@@ -90,11 +90,23 @@ class ImportSafetyIT {
     }
 
     @Test
-    void planWarnsOfLeftoverListItemsAndOversizedKeys() throws IOException {
-        assertThat(succeed("import", file("a.yaml", "{m: [a, b], n: [{x: 1}, {x: 2}], o: [1]}")))
+    void listThatLosesKeysIsWrittenOnlyWithTheOption() throws IOException {
+        assertThat(succeed("import", file("a.yaml", "{m: [a, b], n: [{x: 1, y: 1}, {x: 2}], o: [1]}")))
                 .doesNotContain("warning");
-        assertThat(succeed("import", file("a.yaml", "{m: [a], n: [{x: 1}], o: [1]}")))
-                .contains("2 lists have more items", "m/1, n/1");
+        String edited = file("a.yaml", "{m: [a], n: [{x: 2}, {x: 3}], o: [1], p: 1}");
+
+        CommandRun rejected = run("import", edited, "--yes");
+        rejected.assertStatus(1);
+        assertThat(rejected.err()).contains("nothing was imported", "m/1, n/0/y", "--replace-lists");
+        assertThat(succeed("import", edited, "--replace-lists", "--dry-run"))
+                .contains("delete m/1", "delete n/0/y", "create 1 key, update 2 keys, delete 2 keys; 2 unchanged");
+        assertThat(run("import", edited, "--replace-lists").err()).contains("4 keys", "--yes");
+        assertThat(succeed("import", edited, "--replace-lists", "--yes")).contains("deleted 2 keys");
+        assertThat(succeed("import", edited)).contains("no changes; 5 unchanged");
+    }
+
+    @Test
+    void planWarnsOfOversizedKeys() throws IOException {
         assertThat(succeed("import", file("large.env", keys(1, 1_600_000)), "--dry-run"))
                 .contains("1 key is larger than 1.5 MiB");
     }

@@ -35,12 +35,14 @@ public record Preview(
         CREATE,
         OVERWRITE,
         DELETE,
+        /** The lists that must be replaced as a whole. */
+        LIST,
         DOUBTFUL,
         LEASED;
 
         /** Whether the rows are ordinary differences, which need no second look. */
         boolean isPlain() {
-            return this != DOUBTFUL && this != LEASED;
+            return this == CREATE || this == OVERWRITE || this == DELETE;
         }
     }
 
@@ -76,17 +78,19 @@ public record Preview(
     }
 
     BitSet rows(Group group) {
+        BitSet lists = differences.listRows().all();
         BitSet leased = differences.leasedRows();
         BitSet doubts = differences.doubtfulRows();
         doubts.or(doubtful);
         doubts.andNot(differences.rows(Kind.SAME));
         doubts.andNot(differences.rows(Kind.BLOCKED));
         return switch (group) {
-            case CREATE -> without(differences.rows(Kind.NEW), leased, doubts);
-            case OVERWRITE -> without(differences.rows(Kind.CHANGED), leased, doubts);
-            case DELETE -> without(differences.rows(Kind.ONLY_IN_TARGET), leased, doubts);
-            case DOUBTFUL -> without(doubts, leased);
-            case LEASED -> leased;
+            case CREATE -> without(differences.rows(Kind.NEW), lists, leased, doubts);
+            case OVERWRITE -> without(differences.rows(Kind.CHANGED), lists, leased, doubts);
+            case DELETE -> without(differences.rows(Kind.ONLY_IN_TARGET), lists, leased, doubts);
+            case LIST -> without(lists, differences.listRows().blocked());
+            case DOUBTFUL -> without(doubts, lists, leased);
+            case LEASED -> without(leased, lists);
         };
     }
 
@@ -99,6 +103,7 @@ public record Preview(
     IntStream rowsInOrder() {
         BitSet first = rows(Group.DOUBTFUL);
         first.or(rows(Group.LEASED));
+        first.or(rows(Group.LIST));
         return IntStream.concat(
                 differences.rowsByKind().filter(first::get),
                 differences.rowsByKind().filter(row -> !first.get(row)));

@@ -85,6 +85,10 @@ record PreviewLines(Texts texts, char separator, EncryptionKeys encryption, bool
         } else if (preview.differences().leasedRows().get(row)) {
             notes.add(texts.get(difference.wanted().isPresent() ? "plan.changesLease" : "plan.deletesLeased"));
         }
+        if (preview.differences().listRows().contains(row)) {
+            boolean isBlocked = preview.differences().listRows().isBlocked(row);
+            notes.add(texts.get(isBlocked ? "differences.list.blocked" : "differences.list"));
+        }
         if (plan.modifiedRows().get(row)) {
             notes.add(
                     texts.get("modified.row", KeyLines.value(difference.wanted().orElseThrow())));

@@ -122,7 +122,7 @@ final class PreviewModel implements AutoCloseable {
         cleared.select(stillSelected, true);
     }
 
-    /** An edit selects its row, unless that would change a lease, and discarding the edit clears the row again. */
+    /** An edit selects its row, unless that would change a lease or replace a list, and discarding the edit clears the row again. */
     private void applyEdits(Set<Integer> before, Set<Integer> now) {
         if (edited.get().isEmpty()) {
             return;
@@ -131,7 +131,9 @@ final class PreviewModel implements AutoCloseable {
         BitSet leased = next.rows(Group.LEASED);
         BitSet rows = (BitSet) cleared.get().clone();
         for (int row : now) {
-            if (!before.contains(row) && !leased.get(row)) {
+            if (!before.contains(row)
+                    && !leased.get(row)
+                    && !next.differences().listRows().contains(row)) {
                 selectedByEdit.set(row, rows.get(row));
                 rows.clear(row);
             }
@@ -146,6 +148,16 @@ final class PreviewModel implements AutoCloseable {
         rows.or(leased);
         edited.set(Optional.of(next));
         cleared.set(rows);
+    }
+
+    /** Selects or clears a row, with the rest of its list. */
+    void toggle(int row) {
+        BitSet rows = new BitSet();
+        rows.set(row);
+        edited.get()
+                .ifPresent(preview -> cleared.select(
+                        preview.differences().listRows().withWholeLists(rows),
+                        cleared.get().get(row)));
     }
 
     void select(Group group, boolean isSelected) {

@@ -134,6 +134,7 @@ final class PreviewPane extends VBox implements AutoCloseable {
         losses.show(differences.losses());
         boolean hasNotes = !differences.leasedRows().isEmpty()
                 || !differences.doubtfulRows().isEmpty()
+                || !differences.listRows().all().isEmpty()
                 || !found.preview().rowNotes().isEmpty();
         table.getColumns().getLast().setVisible(hasNotes && !words.isReadOnly());
         hasDoubts = !found.preview().rows(Group.DOUBTFUL).isEmpty() && !words.isReadOnly();
@@ -267,9 +268,17 @@ final class PreviewPane extends VBox implements AutoCloseable {
     }
 
     private void toggle(Line line) {
-        if (line.kind().isApplicable()) {
-            model.cleared().toggle(line.row());
+        if (isSelectable(line)) {
+            model.toggle(line.row());
         }
+    }
+
+    private boolean isSelectable(Line line) {
+        return line.kind().isApplicable()
+                && model.editedProperty()
+                        .get()
+                        .filter(preview -> preview.differences().listRows().isBlocked(line.row()))
+                        .isEmpty();
     }
 
     private Optional<Line> line(int index) {
@@ -323,7 +332,7 @@ final class PreviewPane extends VBox implements AutoCloseable {
     }
 
     private void drawKind(Labeled cell, Line line) {
-        if (!line.kind().isApplicable()) {
+        if (!isSelectable(line)) {
             cell.setGraphic(new IconView(line.kind() == Kind.SAME ? Icon.CHECK : Icon.ERROR));
             return;
         }

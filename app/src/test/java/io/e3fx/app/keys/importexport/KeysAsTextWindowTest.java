@@ -102,6 +102,22 @@ class KeysAsTextWindowTest extends KitWindow {
     }
 
     @Test
+    void listThatLosesAKeyIsSelectedOnlyAsAWhole() {
+        put("/shop/users/0/name", "alice");
+        put("/shop/users/0/admin", "true");
+        put("/shop/users/1/name", "bob");
+        openDirectory(ApiVersion.V3);
+        paste("/shop:\n  mode: live\n  users:\n    - name: bob\n    - name: carol\n");
+
+        driver.expect(
+                "only the other key", () -> driver.shows("Create 1 key") && driver.shows("3 in lists that lose keys"));
+        driver.click("Delete");
+        driver.click("Create 1 key, overwrite 2 keys, delete 1 key");
+        driver.expect("the list", () -> get("/shop/users/1/name").equals("carol"));
+        assertThat(get("/shop/users/0/admin")).isEmpty();
+    }
+
+    @Test
     void homeSaysWherePutLinesGo() {
         driver.click("#address");
         paste("ETCDCTL_API=3 etcdctl put /a 1\netcdctl put /b 2\n");

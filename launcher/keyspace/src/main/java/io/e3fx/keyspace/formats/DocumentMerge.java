@@ -102,8 +102,8 @@ final class DocumentMerge implements EntrySink, AutoCloseable {
     }
 
     @Override
-    public void endList(String nextName) throws InvalidFileException {
-        hold(new Part(Kind.LIST_END, document, settingLine, new FileEntry(nextName, "")));
+    public void endList(String name) throws InvalidFileException {
+        hold(new Part(Kind.LIST_END, document, settingLine, new FileEntry(name, "")));
     }
 
     @Override

@@ -18,7 +18,7 @@ final class EntryCollector implements EntrySink {
     private final List<FileEntry> entries = new ArrayList<>();
     private final Set<Bytes> names = new HashSet<>();
     private final Losses.Collector losses = Losses.Collector.ofImport(Losses.NONE);
-    private final List<Bytes> listEnds = new ArrayList<>();
+    private final List<Bytes> lists = new ArrayList<>();
     private Naming naming = Naming.RELATIVE;
     private int count;
     private long totalBytes;
@@ -95,11 +95,12 @@ final class EntryCollector implements EntrySink {
     }
 
     @Override
-    public void endList(String nextName) throws InvalidFileException {
-        charge(nextName.length());
-        if (listEnds.size() < FileLimits.MAX_KEYS) {
-            listEnds.add(Bytes.of(nextName));
+    public void endList(String name) throws InvalidFileException {
+        charge(name.length());
+        if (lists.size() == FileLimits.MAX_LIST_KEYS) {
+            throw new InvalidFileException(Fault.LONG_LISTS, FileLimits.MAX_LIST_KEYS);
         }
+        lists.add(Bytes.of(name));
     }
 
     /** The name counts against the limit, because building it took time. */
@@ -138,6 +139,6 @@ final class EntryCollector implements EntrySink {
     FileContents contents() {
         Losses.Collector all = Losses.Collector.ofImport(losses.losses());
         encodedName.ifPresent(name -> all.add(Loss.BASE64, name.text()));
-        return new FileContents(entries, naming, all.losses(), listEnds);
+        return new FileContents(entries, naming, all.losses(), lists);
     }
 }

@@ -15,8 +15,8 @@ interface EntrySink {
         skip(Loss.EMPTY_MAPPING, entry.name().text());
     }
 
-    /** Notes the name that one more item of a list would have. */
-    void endList(String nextName) throws InvalidFileException;
+    /** Notes a list that has become keys, and is in no other list. */
+    void endList(String name) throws InvalidFileException;
 
     /** Reports content that yields no entry, or a different one than the user may expect. */
     void skip(Loss loss, String name) throws InvalidFileException;

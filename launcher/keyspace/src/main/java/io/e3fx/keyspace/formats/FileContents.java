@@ -9,9 +9,9 @@ import java.util.List;
  * @param entries the keys in file order
  * @param naming whether names are absolute or relative to a directory
  * @param losses content that could not be represented as entries
- * @param listEnds for each list that became keys, the name that one more item would have
+ * @param lists the names of the outermost lists that became keys
  */
-public record FileContents(List<FileEntry> entries, Naming naming, Losses losses, List<Bytes> listEnds) {
+public record FileContents(List<FileEntry> entries, Naming naming, Losses losses, List<Bytes> lists) {
 
     public enum Naming {
         /** Names are relative to a directory. */
@@ -26,6 +26,6 @@ public record FileContents(List<FileEntry> entries, Naming naming, Losses losses
 
     public FileContents {
         entries = List.copyOf(entries);
-        listEnds = List.copyOf(listEnds);
+        lists = List.copyOf(lists);
     }
 }

@@ -75,6 +75,8 @@ public final class InvalidFileException extends Exception {
         KEYS_ONLY,
         /** A dump without values would empty existing keys. Message arguments: their number and the first one. */
         BLANKS_VALUES,
+        /** The cluster has keys in lists that the file lacks. Message arguments: their number and the first ones. */
+        LEFTOVER_KEYS,
         /** A dump's keys may or may not be base64. Message argument: the line number. */
         UNCLEAR_KEYS,
         /** A dump's values may or may not be base64. Message argument: the line number. */

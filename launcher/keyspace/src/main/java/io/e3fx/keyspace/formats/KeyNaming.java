@@ -41,7 +41,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
      * @param mayOmit tests whether the file may have omitted a key, so that the key's absence does not prove that the
      *     source cluster lacked it
      */
-    public record Wanted(Subtree subtree, Predicate<TreePath> mayOmit, Losses losses) {}
+    public record Wanted(Subtree subtree, Predicate<TreePath> mayOmit, FileLists lists, Losses losses) {}
 
     /**
      * Maps the entries of a file to keys in this cluster.
@@ -72,7 +72,11 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
         }
         keys.replaceAll(key ->
                 directories.contains(key.path()) ? key.withPath(key.path().asOwnKey()) : key);
-        return new Wanted(Subtree.of(keys), mayOmit(contents, placement, top), losses.losses());
+        return new Wanted(
+                Subtree.of(keys),
+                mayOmit(contents, placement, top),
+                new FileLists(placement.keys(contents.lists()), separator),
+                losses.losses());
     }
 
     Predicate<TreePath> mayOmit(FileContents contents, Placement placement, TreePath top) {

@@ -84,8 +84,6 @@ public enum Loss {
     ALREADY_INSIDE,
     /** Every name starts with the destination, and gets it a second time. The only name of this loss is one such key. */
     REPEATED_DIRECTORY,
-    /** A list has more items at the destination than in the file. They stay, starting with the named one. */
-    LEFTOVER_ITEMS,
     /** Another command of a script that may write is skipped. The name of this loss has its number and the reason. */
     LINE,
     /** A command names an address or a machine, which is ignored. */

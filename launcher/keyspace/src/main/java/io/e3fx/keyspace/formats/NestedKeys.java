@@ -112,9 +112,6 @@ final class NestedKeys {
         if (!levels.isEmpty()) {
             levels.element().hasContent |= level.hasContent || !level.isList || out != null;
         }
-        if (level.isList && lists == ListMode.KEYS) {
-            sink.endList(path.toString() + separator + level.size);
-        }
         if (!level.isList || --listDepth > 0) {
             return;
         }
@@ -124,6 +121,8 @@ final class NestedKeys {
             sink.add(new FileEntry(path.toString(), json.toString()), line);
         } else if (lists == ListMode.SKIP) {
             sink.skip(Loss.LIST, path.toString());
+        } else {
+            sink.endList(path.toString());
         }
     }
 
@@ -136,6 +135,9 @@ final class NestedKeys {
             sink.skip(Loss.EMPTY_LIST, path.toString());
         } else if (entries.options().hasDirectories()) {
             sink.skip(Loss.EMPTY_DIRECTORY, path.toString());
+        } else if (listDepth > 0) {
+            // A list replaces what the destination has, so this key does not yield to other keys.
+            sink.add(entry(Bytes.EMPTY), line);
         } else {
             sink.addEmptyMapping(entry(Bytes.EMPTY), line);
         }

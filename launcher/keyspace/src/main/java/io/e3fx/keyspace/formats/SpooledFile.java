@@ -33,7 +33,7 @@ public final class SpooledFile implements AutoCloseable {
 
     private final char separator;
     private final Losses losses;
-    private final List<Key> listEnds;
+    private final List<Key> lists;
     private final Predicate<TreePath> mayOmit;
     private final SourceDirectory sourceDirectory;
     private long keyCount;
@@ -89,7 +89,7 @@ public final class SpooledFile implements AutoCloseable {
             }
             checkKeys(warnings);
             mayOmit = naming.mayOmit(found.contents(), placement, naming.top(placement.prefix()));
-            listEnds = placement.keys(found.contents().listEnds());
+            lists = placement.keys(found.contents().lists());
             losses = found.contents().losses().plus(warnings.losses());
         } catch (UncheckedIOException e) {
             close();
@@ -151,13 +151,12 @@ public final class SpooledFile implements AutoCloseable {
         return keyCount;
     }
 
-    /** Warns of list items at the destination that follow the last item in the file. Blocks. */
-    public Losses leftoverItems(BulkReads<?> destination) throws EtcdException, InterruptedException {
-        return LeftoverItems.find(destination, listEnds, separator);
+    public FileLists lists() {
+        return new FileLists(lists, separator);
     }
 
     public FileTraits traits() {
-        return new FileTraits(!listEnds.isEmpty(), keyCount > 0 && !hasLeadingSeparator, sourceDirectory);
+        return new FileTraits(!lists.isEmpty(), keyCount > 0 && !hasLeadingSeparator, sourceDirectory);
     }
 
     public Losses losses() {

@@ -10,6 +10,7 @@ import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.PlanItemCodec;
 import io.e3fx.keyspace.disk.DiskLists;
 import io.e3fx.keyspace.disk.LazyList;
+import io.e3fx.keyspace.formats.FileLists;
 import io.e3fx.keyspace.formats.FileTraits;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.Losses;
@@ -49,6 +50,7 @@ public final class Differences implements AutoCloseable {
     private final int[] rowsByKey;
     private final Losses losses;
     private final FileTraits traits;
+    private final ListRows listRows;
 
     /** Creates a comparison that does not list the keys found only at the destination. */
     public Differences(Plan plan, Losses losses) {
@@ -76,9 +78,11 @@ public final class Differences implements AutoCloseable {
         this.losses = losses;
         this.traits = traits;
         blankedRows = blankedRows(plan, losses);
+        listRows = ListRows.NONE;
     }
 
-    private Differences(Differences other, Plan edited) {
+    private Differences(Differences other, Plan edited, ListRows listRows) {
+        this.listRows = listRows;
         plan = edited;
         puts = edited.puts();
         extras = other.extras;
@@ -91,7 +95,16 @@ public final class Differences implements AutoCloseable {
 
     /** Returns the differences to the edited values. The rows keep their numbers. Needs no I/O. */
     public Differences withEdits(Collection<ValueEdit> edits) {
-        return new Differences(this, plan.withEdits(edits));
+        return new Differences(this, plan.withEdits(edits), listRows);
+    }
+
+    /** Ties together the rows of each list that has keys only at the destination. Blocks. */
+    public Differences withLists(FileLists lists) {
+        return lists.isEmpty() ? this : new Differences(this, plan, ListRows.of(this, lists));
+    }
+
+    public ListRows listRows() {
+        return listRows;
     }
 
     /** Returns the puts that would empty a value, although the file may only have omitted it. Blocks. */
@@ -207,6 +220,7 @@ public final class Differences implements AutoCloseable {
         BitSet rows = rows(isTransfer ? Kind.CHANGED : Kind.ONLY_IN_TARGET);
         rows.or(leasedRows());
         rows.or(doubtfulRows());
+        rows.or(listRows.all());
         return rows;
     }
 
@@ -247,23 +261,32 @@ public final class Differences implements AutoCloseable {
                 item.target(), kind, item.existing(), wanted, item.blocker(), plan.restoredLease(item));
     }
 
-    /** Returns the plan that applies all differences except those in the given rows. */
+    /** Returns the plan that applies all differences except those in the given rows, and in their lists. */
     public Plan planWithout(BitSet cleared) {
         if (isTransfer) {
             return plan.without(cleared).with(OnExisting.OVERWRITE);
         }
-        BitSet selected = cleared.get(0, rowsByKey.length);
+        BitSet selected = listRows.withWholeLists(cleared).get(0, rowsByKey.length);
         selected.flip(0, rowsByKey.length);
+        selected.andNot(listRows.blocked());
         BitSet deleted = rows(Kind.ONLY_IN_TARGET);
         deleted.and(selected);
+        return plan.only(selected, deletes(deleted));
+    }
+
+    /** Returns the plan that applies all differences. It still lists the identical and the blocked keys. */
+    public Plan planOfAll() {
+        return plan.overwriting(deletes(rows(Kind.ONLY_IN_TARGET)));
+    }
+
+    private PlannedDeletes deletes(BitSet deleted) {
         Supplier<List<Write>> deletes = () -> LazyList.of(
                 deleted.stream(),
                 row -> extras.keys().get(row - puts.size()).source().deleteIfUnchanged());
         Growth growth = Growth.ofDeletes(
                 deleted.cardinality(),
                 extras.keyBytes() / Math.max(1, extras.keys().size()));
-        return plan.only(
-                selected, new PlannedDeletes(deletes, deleted.cardinality(), 0, Optional.empty(), growth, false));
+        return new PlannedDeletes(deletes, deleted.cardinality(), 0, Optional.empty(), growth, false);
     }
 
     /** Releases the files, which all plans of this comparison share. Blocks. */

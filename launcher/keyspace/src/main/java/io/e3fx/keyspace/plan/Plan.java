@@ -221,6 +221,11 @@ public final class Plan implements AutoCloseable {
         return new Plan(origin, puts.only(rows), deleted, OnExisting.OVERWRITE, files, modifiedRows);
     }
 
+    /** Returns a plan that overwrites its targets, and then deletes keys. */
+    Plan overwriting(PlannedDeletes deleted) {
+        return new Plan(origin, puts, deleted, OnExisting.OVERWRITE, files, modifiedRows);
+    }
+
     public Kind kind() {
         return origin.kind();
     }

@@ -24,6 +24,7 @@ import io.e3fx.keyspace.destination.tree.TreeSource;
 import io.e3fx.keyspace.disk.DiskLists;
 import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.formats.FileContents;
+import io.e3fx.keyspace.formats.FileLists;
 import io.e3fx.keyspace.formats.FileTraits;
 import io.e3fx.keyspace.formats.ImportSource;
 import io.e3fx.keyspace.formats.InvalidFileException;
@@ -50,6 +51,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -81,6 +83,9 @@ public final class TreePlanner {
      * @param writtenSince the rows whose keys have had another write
      */
     public record Reversal(Differences differences, BitSet writtenSince) {}
+
+    /** The directory that a file is compared with, and the keys in it that the file may only have omitted. */
+    private record Rest(TreePath top, Predicate<TreePath> mayOmit) {}
 
     private final KeyAccess keys;
     private final ReadBounds bounds;
@@ -153,9 +158,12 @@ public final class TreePlanner {
         return new Planner(destination(keys), progress);
     }
 
-    /** Plans the import of a file into this v3 keyspace. */
-    public Plan planImport(SpooledFile file, Plan.Kind kind) throws EtcdException, InterruptedException {
-        return DiskLists.fill(files -> planImport(file, kind, files));
+    /** Compares a file with this v3 keyspace. Of the keys that the file lacks, it finds only those in the file's lists. */
+    public Differences compareFile(SpooledFile file, Plan.Kind kind) throws EtcdException, InterruptedException {
+        return DiskLists.fill(files -> {
+            Differences found = new Differences(planImport(file, kind, files), file.losses(), file.traits());
+            return withLists(found, file.lists(), Optional.empty(), files);
+        });
     }
 
     private Plan planImport(SpooledFile file, Plan.Kind kind, DiskLists files)
@@ -182,12 +190,11 @@ public final class TreePlanner {
         TreePath top = naming.top(prefix);
         if (keys.revisions().isPresent()) {
             try (SpooledFile spooled = new SpooledFile(file, directory, naming.separator(), options)) {
-                Losses losses = spooled.losses().plus(spooled.leftoverItems(keys.inBulk()));
                 return DiskLists.fill(files -> {
-                    Differences found = new Differences(planImport(spooled, kind, files), losses, spooled.traits());
-                    return scope == Scope.BOTH
-                            ? withFileDestination(found, naming, directory, spooled::mayOmit, files)
-                            : found;
+                    Differences found =
+                            new Differences(planImport(spooled, kind, files), spooled.losses(), spooled.traits());
+                    Optional<Rest> rest = rest(scope, found, naming, directory, spooled::mayOmit);
+                    return withLists(found, spooled.lists(), rest, files);
                 });
             }
         }
@@ -202,22 +209,59 @@ public final class TreePlanner {
             Differences found = new Differences(
                     plan,
                     contents.losses().plus(wanted.losses()),
-                    new FileTraits(!contents.listEnds().isEmpty(), isRelative, source));
-            return scope == Scope.BOTH ? withFileDestination(found, naming, directory, wanted.mayOmit(), files) : found;
+                    new FileTraits(!contents.lists().isEmpty(), isRelative, source));
+            Optional<Rest> rest = rest(scope, found, naming, directory, wanted.mayOmit());
+            return withLists(found, wanted.lists(), rest, files);
         });
     }
 
     /** Without a destination, the export of a directory says nothing about the keys outside that directory. */
-    private Differences withFileDestination(
-            Differences found, KeyNaming naming, String directory, Predicate<TreePath> mayOmit, DiskLists files)
-            throws EtcdException, InterruptedException {
+    private static Optional<Rest> rest(
+            Scope scope, Differences found, KeyNaming naming, String directory, Predicate<TreePath> mayOmit) {
+        if (scope == Scope.SOURCE_ONLY) {
+            return Optional.empty();
+        }
         if (!directory.isBlank()) {
-            return withDestination(found, Walk.subtree(naming.top(naming.prefix(directory))), mayOmit, files);
+            return Optional.of(new Rest(naming.top(naming.prefix(directory)), mayOmit));
         }
         Bytes source = found.fileTraits().source().extent();
         TreePath top = naming.top(naming.hasTextPaths() ? naming.prefix(source.text()) : source);
-        return withDestination(
-                found, Walk.subtree(top), mayOmit.or(key -> key.bytes().equals(top.bytes())), files);
+        return Optional.of(new Rest(top, mayOmit.or(key -> key.bytes().equals(top.bytes()))));
+    }
+
+    /** Adds the keys that the file lacks: those in its lists, which it states in full, and those of the rest. */
+    private Differences withLists(Differences found, FileLists lists, Optional<Rest> rest, DiskLists files)
+            throws EtcdException, InterruptedException {
+        BulkReads<?> bulk = keys.inBulk();
+        List<Bytes> prefixes = ListCounts.withOtherKeys(bulk, lists, found.plan());
+        if (prefixes.isEmpty() && rest.isEmpty()) {
+            return found;
+        }
+        Predicate<KeyRow> isInList = row -> lists.prefixOf(row.path().key()).isPresent();
+        try (Spool<PlanItem<KeyEntry>> current = PlanItemCodec.newSpool()) {
+            List<KeyRange> unreadable = new ArrayList<>();
+            TreePlanner silent = withProgress(_ -> {});
+            bulk.map(
+                            prefixes,
+                            prefix -> silent.readIfPresent(Walk.below(TreePath.ofPrefix(prefix), true), row -> {
+                                if (isInList.test(row)) {
+                                    add(row, _ -> false, current);
+                                }
+                            }))
+                    .forEach(unreadable::addAll);
+            if (rest.isPresent()) {
+                unreadable.addAll(readIfPresent(Walk.subtree(rest.get().top()), row -> {
+                    if (!isInList.test(row)) {
+                        add(row, rest.get().mayOmit(), current);
+                    }
+                }));
+            }
+            return found.withDestination(
+                            current.entries().iterator(),
+                            unreadable.stream().distinct().toList(),
+                            files)
+                    .withLists(lists);
+        }
     }
 
     /** Compares a directory in the source keyspace with the target directory in this keyspace. */
@@ -320,19 +364,30 @@ public final class TreePlanner {
     private Differences withDestination(Differences found, Walk walk, Predicate<TreePath> mayOmit, DiskLists files)
             throws EtcdException, InterruptedException {
         try (Spool<PlanItem<KeyEntry>> current = PlanItemCodec.newSpool()) {
-            List<KeyRange> unreadable = readDestination(walk, row -> {
-                PlanItem<KeyEntry> key = PlanItem.inPlace(row.entry());
-                current.add(
-                        row.path().bytes(),
-                        0,
-                        mayOmit.test(row.path()) ? key.blocked(Blocked.Reason.UNKNOWN_AT_SOURCE) : key);
-            });
+            List<KeyRange> unreadable = readDestination(walk, row -> add(row, mayOmit, current));
             return found.withDestination(current.entries().iterator(), unreadable, files);
         } catch (EtcdException failure) {
             if (!Planner.isMissing(failure)) {
                 throw failure;
             }
             return found;
+        }
+    }
+
+    private static void add(KeyRow row, Predicate<TreePath> mayOmit, Spool<PlanItem<KeyEntry>> current) {
+        PlanItem<KeyEntry> key = PlanItem.inPlace(row.entry());
+        current.add(
+                row.path().bytes(), 0, mayOmit.test(row.path()) ? key.blocked(Blocked.Reason.UNKNOWN_AT_SOURCE) : key);
+    }
+
+    private List<KeyRange> readIfPresent(Walk walk, Consumer<KeyRow> sink) throws EtcdException, InterruptedException {
+        try {
+            return readDestination(walk, sink);
+        } catch (EtcdException failure) {
+            if (!Planner.isMissing(failure)) {
+                throw failure;
+            }
+            return List.of();
         }
     }
 

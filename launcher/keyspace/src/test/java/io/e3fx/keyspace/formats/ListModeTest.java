@@ -36,12 +36,11 @@ class ListModeTest {
                         new FileEntry("a:list:2:0", "1.50"),
                         new FileEntry("a:list:2:1:0", "true"),
                         new FileEntry("a:list:3:url", "\"é"),
-                        new FileEntry("a:list:3:tls", "").asEmptyMapping(),
+                        new FileEntry("a:list:3:tls", ""),
                         new FileEntry("a:z", "1"));
         assertThat(read.losses().names())
                 .isEqualTo(Map.of(
                         Loss.NO_VALUE, List.of("a:list:1"),
-                        Loss.EMPTY_MAPPING, List.of("a:list:3:tls"),
                         Loss.EMPTY_LIST, List.of("a:none")));
     }
 

@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.transfer;
 import static io.e3fx.launcher.transfer.TransferTexts.ENGLISH;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.auth.WritableKeys;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.TreePath;
@@ -106,6 +107,11 @@ public final class ImportCommand extends Subcommand {
     private ListMode lists = ListMode.KEYS;
 
     @Option(
+            names = "--replace-lists",
+            description = "Delete the keys that a list has only in the cluster (default: write nothing).")
+    private boolean replacesLists;
+
+    @Option(
             names = "--documents",
             paramLabel = "N",
             split = ",",
@@ -118,7 +124,7 @@ public final class ImportCommand extends Subcommand {
             description = "json, yaml, env, properties or csv (default: by the file's name; json for standard input).")
     private Optional<String> format = Optional.empty();
 
-    @Option(names = "--dry-run", description = "Print the keys to create and update, and write nothing.")
+    @Option(names = "--dry-run", description = "Print the keys that would change, and write nothing.")
     private boolean isDryRun;
 
     @Option(names = "--allow-kubernetes", description = "Write even if Kubernetes uses the cluster.")
@@ -177,12 +183,14 @@ public final class ImportCommand extends Subcommand {
                 progress) {
             Losses losses = keys.losses();
             (isDryRun ? losses.describeFully(ENGLISH) : losses.describe(ENGLISH)).forEach(context::warn);
-            keys.leftoverItems(client.keys().inBulk()).describe(ENGLISH).forEach(context::warn);
             importKeys(keys, client, target);
             return ExitCode.OK;
         } catch (InvalidFileException e) {
-            String advice =
-                    e.fault() == InvalidFileException.Fault.UNKNOWN ? " To name the format, pass --format." : "";
+            String advice = switch (e.fault()) {
+                case UNKNOWN -> " To name the format, pass --format.";
+                case LEFTOVER_KEYS -> " To delete those keys, pass --replace-lists; with --dry-run, it lists them all.";
+                default -> "";
+            };
             throw rejected(TransferTexts.describe(e, "--documents") + advice);
         } catch (EtcdException | UncheckedIOException e) {
             throw rejected(CommandFailure.describe(e));
@@ -194,11 +202,12 @@ public final class ImportCommand extends Subcommand {
         try (FileImport run = new FileImport(
                 keys, setsTtls ? Plan.Kind.FROM_FILE_WITH_TTLS : Plan.Kind.FROM_FILE, client, () -> false)) {
             run.onProgress(done -> progress.show("Checked", done, keys.keyCount()));
+            run.setReplacesLists(replacesLists);
             preview(run, client, target);
             if (isDryRun) {
                 return;
             }
-            int count = planned.count(KeyTally.Effect.UPDATE);
+            int count = planned.count(KeyTally.Effect.UPDATE) + planned.count(KeyTally.Effect.DELETE);
             if (count > 0) {
                 yes.confirm(context, "the current " + (count == 1 ? "value of 1 key" : "values of " + count + " keys"));
             }
@@ -264,10 +273,13 @@ public final class ImportCommand extends Subcommand {
             return step;
         });
         progress.clear();
+        if (replacesLists) {
+            previewDeletes(run.leftoverKeys(), client, writable);
+        }
         if (failedCount > 0) {
             throw rejected("this user may not read or write " + failedCount + " of the keys");
         }
-        run.requireValues();
+        run.requireSafe();
         print("Plan for " + target.name() + ": "
                 + planned.plannedText(ENGLISH).toLowerCase(Locale.ROOT)
                 + String.format(Locale.ROOT, "; %,d unchanged", unchangedCount));
@@ -289,6 +301,20 @@ public final class ImportCommand extends Subcommand {
             }
             throw rejected(
                     "Kubernetes uses this cluster, and direct writes can break it: pass --allow-kubernetes to write anyway");
+        }
+    }
+
+    private void previewDeletes(List<Key> keys, V3Client client, WritableKeys writable) {
+        for (int i = 0; i < keys.size(); i++) {
+            Key key = keys.get(i);
+            if (i % KEYS_PER_SAMPLE == 0) {
+                samples.add(client.keys().locate(key));
+            }
+            if (!writable.contains(key)) {
+                fail(key.bytes() + ": permission denied");
+            } else if (isDryRun) {
+                print("delete " + key.bytes());
+            }
         }
     }
 

@@ -1,0 +1,188 @@
+package io.e3fx.keyspace.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.client.ApiVersion;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.Walk;
+import io.e3fx.keyspace.formats.Export;
+import io.e3fx.keyspace.formats.ExportAdapter;
+import io.e3fx.keyspace.formats.ExportLists;
+import io.e3fx.keyspace.formats.ExportSource;
+import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.ImportSource;
+import io.e3fx.keyspace.formats.KeyNames;
+import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.ReadOptions;
+import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.tree.TreePlanner.Scope;
+import io.e3fx.testkit.KitKeys;
+import io.e3fx.testkit.TestKit;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.snakeyaml.engine.v2.api.Dump;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+
+/** After a random edit of an exported file, each imported list is the file's, or has not been written. */
+class ListModelTest {
+    private static final long FIRST_SEED = Long.getLong("e3fx.lists.seed", 1);
+    private static final int SEEDS = Integer.getInteger("e3fx.lists.seeds", 60);
+
+    /** One name starts with another. */
+    private static final List<String> LISTS = List.of("users", "users2");
+
+    @AutoClose
+    private final TestKit kit = new TestKit();
+
+    private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+
+    @ParameterizedTest
+    @EnumSource
+    void listIsTheFilesOrUnchanged(ApiVersion api) throws Exception {
+        keys.use(api);
+        int heldBackCount = 0;
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+            heldBackCount += check("/seed" + seed, new Random(new Random(seed).nextLong()));
+        }
+        assertThat(heldBackCount).as("the lists that were not written").isBetween(SEEDS / 10, SEEDS * 3 / 2);
+    }
+
+    /** Returns the number of lists that differ from the file afterwards. */
+    private int check(String directory, Random random) throws Exception {
+        for (String list : LISTS) {
+            List<Object> items = new ArrayList<>();
+            for (int i = random.nextInt(1, random.nextInt(8) == 0 ? 13 : 4); i > 0; i--) {
+                items.add(item(random));
+            }
+            flatten(directory + "/" + list, items).forEach(keys::put);
+        }
+        keys.put(directory + "/other", "kept");
+        Map<String, List<Object>> file = new TreeMap<>();
+        Map<?, ?> exported = (Map<?, ?>) new Load(LoadSettings.builder().build()).loadFromString(export(directory));
+        Map<String, Map<String, String>> before = new TreeMap<>();
+        for (String list : LISTS) {
+            before.put(list, stored(directory + "/" + list));
+            file.put(list, edit(new ArrayList<>((List<?>) exported.get(list)), random));
+        }
+        String yaml = new Dump(DumpSettings.builder().build()).dumpToString(file);
+
+        boolean selectsAll = random.nextInt(3) == 0;
+        importText(yaml, directory, selectsAll, random);
+
+        int heldBackCount = 0;
+        for (String list : LISTS) {
+            Map<String, String> wanted = flatten(directory + "/" + list, file.get(list));
+            Map<String, String> after = stored(directory + "/" + list);
+            boolean losesNoKey = wanted.keySet().containsAll(before.get(list).keySet());
+            // In v2, a key cannot take the place of a directory.
+            boolean mustBeWritten = losesNoKey || (selectsAll && keys.api() == ApiVersion.V3);
+            assertThat(after).as("%s: %s", directory, yaml).isIn(wanted, mustBeWritten ? wanted : before.get(list));
+            heldBackCount += after.equals(wanted) ? 0 : 1;
+        }
+        assertThat(keys.value(directory + "/other")).contains("kept");
+        return heldBackCount;
+    }
+
+    private String export(String directory) throws Exception {
+        try (ExportSource source = new ExportSource(List.of(TreePath.of(directory)), '/', true)) {
+            source.read(keys, false, (_, _) -> {});
+            try (Export export =
+                    ExportLists.apply(ExportAdapter.adapt(source, FileFormat.YAML, KeyNames.RELATIVE, '/'))) {
+                return export.text(Integer.MAX_VALUE).orElseThrow();
+            }
+        }
+    }
+
+    /** Applies the default selection, and all or some of the other rows in lists. */
+    private void importText(String yaml, String directory, boolean selectsAll, Random random) {
+        Scope scope = random.nextBoolean() ? Scope.BOTH : Scope.SOURCE_ONLY;
+        var _ = kit.clock().call(() -> {
+            try (Differences found = new TreePlanner(keys, OperationLimits.defaults(), kit.clock())
+                    .compareFile(
+                            new ImportSource.Text(yaml, FileFormat.YAML),
+                            ReadOptions.DEFAULT,
+                            new KeyNaming(keys.api() == ApiVersion.V2, '/'),
+                            directory,
+                            Plan.Kind.FROM_FILE,
+                            scope)) {
+                BitSet cleared = found.optionalRows();
+                found.optionalRows().stream()
+                        .filter(row -> !found.get(row).key().toString().endsWith("/other"))
+                        .filter(_ -> selectsAll || random.nextBoolean())
+                        .forEach(cleared::clear);
+                Plan plan = found.planWithout(cleared);
+                return new PlanRun(TreePlanner.destination(keys), plan, OperationLimits.defaults(), kit.clock())
+                        .run(new Job.Monitor() {
+                            @Override
+                            public boolean isCancelled() {
+                                return false;
+                            }
+
+                            @Override
+                            public void progress(int doneCount, int totalCount) {}
+                        });
+            }
+        });
+    }
+
+    private Map<String, String> stored(String list) throws Exception {
+        Map<String, String> found = new TreeMap<>();
+        keys.walk(
+                Walk.below(TreePath.of(list), true),
+                row -> found.put(
+                        row.path().toString(), row.value().orElseThrow().text()));
+        return found;
+    }
+
+    private List<Object> edit(List<Object> items, Random random) {
+        for (int i = random.nextInt(3); i > 0 && !items.isEmpty(); i--) {
+            int at = random.nextInt(items.size());
+            switch (random.nextInt(5)) {
+                case 0 -> items.remove(at);
+                case 1 -> items.add(at, item(random));
+                case 2 -> items.set(at, item(random));
+                case 3 -> items.add(item(random));
+                default -> Collections.shuffle(items, random);
+            }
+        }
+        return items;
+    }
+
+    private Object item(Random random) {
+        Map<String, Object> item = new TreeMap<>(Map.of("name", "n" + random.nextInt(9)));
+        return switch (random.nextInt(6)) {
+            case 0 -> Map.of("name", "a", "admin", "true");
+            case 1 -> Map.of("name", "b", "roles", List.of("read", "write").subList(0, random.nextInt(1, 3)));
+            case 2 -> random.nextBoolean() ? "plain" : item;
+            case 3 -> keys.api() == ApiVersion.V3 && random.nextBoolean() ? new TreeMap<>() : item;
+            default -> item;
+        };
+    }
+
+    private static Map<String, String> flatten(String name, Object node) {
+        Map<String, String> flat = new TreeMap<>();
+        switch (node) {
+            case Map<?, ?> mapping when mapping.isEmpty() -> flat.put(name, "");
+            case Map<?, ?> mapping ->
+                mapping.forEach((field, value) -> flat.putAll(flatten(name + "/" + field, value)));
+            case List<?> items -> {
+                for (int i = 0; i < items.size(); i++) {
+                    flat.putAll(flatten(name + "/" + i, items.get(i)));
+                }
+            }
+            default -> flat.put(name, node.toString());
+        }
+        return flat;
+    }
+}

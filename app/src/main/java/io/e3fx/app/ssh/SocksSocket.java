@@ -1,5 +1,6 @@
 package io.e3fx.app.ssh;
 
+import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,6 +8,7 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ProtocolException;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
@@ -29,9 +31,11 @@ final class SocksSocket extends SocketImpl {
     private static final byte[] GREETING = {5, 1, 0};
     private static final byte[] ACCEPTED = {5, 0};
     private static final byte[] CONNECT_TO_NAME = {5, 1, 0, 3};
+    private static final byte[] SUCCEEDED = {5, 0, 0};
 
-    /** ssh does not tell its own address. */
-    private static final byte[] CONNECTED = {5, 0, 0, 1, 0, 0, 0, 0, 0, 0};
+    private static final int IPV4 = 1;
+    private static final int DOMAIN_NAME = 3;
+    private static final int IPV6 = 4;
 
     private final SocketChannel channel;
     private int timeoutMillis;
@@ -59,7 +63,8 @@ final class SocksSocket extends SocketImpl {
                 .put(host)
                 .putShort((short) target.getPort())
                 .flip());
-        expect(CONNECTED);
+        expect(SUCCEEDED);
+        skipBoundAddress();
         timeoutMillis = 0;
         port = target.getPort();
     }
@@ -68,6 +73,18 @@ final class SocksSocket extends SocketImpl {
         if (!Arrays.equals(getInputStream().readNBytes(reply.length), reply)) {
             throw new EOFException("the proxy has not connected");
         }
+    }
+
+    /** Skips the rest of the reply, which is an address and a port of the proxy's choice. */
+    private void skipBoundAddress() throws IOException {
+        DataInputStream reply = new DataInputStream(getInputStream());
+        int addressBytes = switch (reply.readUnsignedByte()) {
+            case IPV4 -> 4;
+            case DOMAIN_NAME -> reply.readUnsignedByte();
+            case IPV6 -> 16;
+            default -> throw new ProtocolException("the proxy has sent an unknown address type");
+        };
+        reply.skipNBytes(addressBytes + Short.BYTES);
     }
 
     private void send(ByteBuffer bytes) throws IOException {

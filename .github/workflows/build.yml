@@ -45,7 +45,7 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
-      - uses: stCarolas/setup-maven@v5
+      - uses: stCarolas/setup-maven@v5.1
         with:
           maven-version: ${{ env.MAVEN_VERSION }}
       - run: .ci/run
@@ -71,7 +71,7 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
-      - uses: stCarolas/setup-maven@v5
+      - uses: stCarolas/setup-maven@v5.1
         with:
           maven-version: ${{ env.MAVEN_VERSION }}
       # The test phase is not enough, because some unit tests start members from the packaged jars.
@@ -98,7 +98,7 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
-      - uses: stCarolas/setup-maven@v5
+      - uses: stCarolas/setup-maven@v5.1
         with:
           maven-version: ${{ env.MAVEN_VERSION }}
       - name: Install the build tools

@@ -49,23 +49,11 @@ public final class KeyViews {
         selected.keySet().retainAll(open);
     }
 
-    void select(TreePath key, View view) {
-        boolean isDefault = view.display().isText() && view.kind() == ByteKind.TEXT;
-        if (isDefault) {
-            forget(key);
-        } else {
-            selected.put(key, view);
-        }
+    void set(TreePath key, Optional<View> view) {
+        selected.compute(key, (_, _) -> view.orElse(null));
     }
 
-    void forget(TreePath key) {
-        selected.remove(key);
-    }
-
-    /** The key's view, if it can show a value of this kind, and edit it if that is needed. */
-    Optional<View> selected(TreePath key, ByteKind kind, boolean isEdited) {
-        return Optional.ofNullable(selected.get(key))
-                .filter(view -> view.canShow(kind))
-                .filter(view -> !isEdited || view.canEdit());
+    Optional<View> get(TreePath key) {
+        return Optional.ofNullable(selected.get(key));
     }
 }

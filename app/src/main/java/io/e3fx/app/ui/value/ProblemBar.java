@@ -72,7 +72,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
                 model.stateProperty(),
                 model.contentProperty(),
                 model.decryption().resultProperty());
-        subscriptions.add(model.disclosureProperty().subscribe(boxes::select));
+        subscriptions.add(model.stateProperty().map(now -> now.wishes().disclosure()).subscribe(boxes::select));
     }
 
     @Override

@@ -59,6 +59,30 @@ class ValueViewModelTest {
     }
 
     @Test
+    void smallValueNeedsNoSecondFrame() {
+        model.show(TreePath.of("/a"), Bytes.of("a: 1\nb: 2"), 0);
+
+        assertThat(work).isEmpty();
+        assertThat(state().check()).contains(new FormatCheck.Valid());
+        assertThat(model.coloursProperty().get().count()).isPositive();
+    }
+
+    @Test
+    void draftThatBecomesASecretIsMaskedOnceItIsSaved() {
+        Bytes secret = Samples.secret("hunter2");
+        model.show(TreePath.of("/a"), Bytes.parse("\"\\xff\""), 0);
+        model.setEditable(true);
+        model.showAs(Display.BASE64);
+        model.buffer().change(Base64.getEncoder().encodeToString(secret.toArray()));
+        settle();
+
+        model.setEditable(false);
+        settle();
+
+        assertThat(shown()).contains("password: '***'");
+    }
+
+    @Test
     void indentedJsonKeepsItsEscapesThroughABrokenDraft() {
         String stored = "{\r\n    \"a\": \"\\u4e0a\"\r\n}";
         model.layout().setBase(Bytes.of(stored));

@@ -2,9 +2,9 @@ package io.e3fx.app.format;
 
 import com.google.protobuf.ByteString;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
-import io.e3fx.keyspace.syntax.Formats;
 import io.e3fx.kubernetes.Protobuf;
 import java.util.Optional;
 
@@ -37,7 +37,9 @@ public sealed interface ValueWarning {
 
         public static Optional<BrokenMessage> of(Bytes before, Bytes value) {
             ByteString old = ByteString.copyFrom(before.toArray());
-            if (!Protobuf.isText(old) || !Protobuf.hasStringField(old)) {
+            // Many ordinary lines happen to parse. A real message nearly always has a tag or a length below 32.
+            boolean hasControl = before.text().chars().anyMatch(c -> c < ' ');
+            if (!hasControl || !Protobuf.isText(old) || !Protobuf.hasStringField(old)) {
                 return Optional.empty();
             }
             // The end of a string that has grown may parse as a further field.
@@ -47,59 +49,28 @@ public sealed interface ValueWarning {
         }
     }
 
-    /** The new value is invalid, whereas the old one, if there is one, could be parsed. */
+    /** The new value is invalid in its key's format, whereas the old one, if there is one, was not. */
     record Broken(Format format, FormatCheck.Invalid error) implements ValueWarning {
 
-        /** The maximum length of a JSON value that is validated. It is limited because validation blocks the UI. */
-        private static final int MAX_JSON_CHARS = 2_000_000;
-
-        /**
-         * The maximum length at which a non-JSON value is still validated. It is smaller than the JSON limit, because
-         * the other parsers are many times slower.
-         */
-        private static final int MAX_OTHER_CHARS = 50_000;
-
-        private static int maxChars(Format format) {
-            return format == Format.JSON ? MAX_JSON_CHARS : MAX_OTHER_CHARS;
-        }
-
         public static Optional<Broken> of(String before, String value) {
-            Format format = Format.guess(before);
-            return Math.max(before.length(), value.length()) <= maxChars(format)
-                            && Formats.check(format, value) instanceof FormatCheck.Invalid error
-                            && Formats.checkSyntax(format, before) instanceof FormatCheck.Valid
-                            && Format.of(value, format) == format
-                    ? Optional.of(new Broken(format, error))
-                    : Optional.empty();
+            return new KeyFormat(Optional.empty(), before, "").newError(value, Format.PLAIN);
         }
-    }
-
-    /** Returns the warning, if any, for replacing {@code before} with {@code value}. */
-    static Optional<ValueWarning> of(Bytes before, Bytes value) {
-        return LostBytes.of(value)
-                .<ValueWarning>map(warning -> warning)
-                .or(() -> BrokenMessage.of(before, value))
-                .or(() -> Broken.of(before.text(), value.text()));
     }
 
     /**
-     * Returns the warning, if any, for a value that was entered in a dialog.
+     * Returns the warning, if any, for replacing {@code before} with {@code value}. Text must be in UTF-8.
      *
-     * @param selected the format that the user selected
-     * @param detected the format that was detected before the latest edits
+     * @param selected the format that the user has selected for the key
      */
-    static Optional<ValueWarning> ofNew(EncodedText value, Optional<Format> selected, Format detected) {
-        if (!value.isText()) {
-            return Optional.empty();
-        }
-        String text = value.text();
-        Format before = Format.startsLikeJson(text) ? Format.JSON : detected;
-        boolean isLarge = text.length() > Broken.MAX_OTHER_CHARS;
-        Format format = selected.orElseGet(() -> isLarge ? before : Format.of(text, before));
-        if (text.length() <= Broken.maxChars(format)
-                && Formats.check(format, text) instanceof FormatCheck.Invalid error) {
-            return Optional.of(new Broken(format, error));
-        }
-        return LostBytes.of(value.bytes()).map(warning -> warning);
+    static Optional<ValueWarning> of(TreePath key, Optional<Format> selected, Bytes before, Bytes value) {
+        return of(new KeyFormat(selected, KeyFormat.textOf(before), key.toString()), Format.PLAIN, before, value);
+    }
+
+    /** Like {@link #of(TreePath, Optional, Bytes, Bytes)}, for a text that has been {@linkplain KeyFormat#detect typed as} a format. */
+    static Optional<ValueWarning> of(KeyFormat format, Format typedAs, Bytes before, Bytes value) {
+        return LostBytes.of(value)
+                .<ValueWarning>map(warning -> warning)
+                .or(() -> BrokenMessage.of(before, value))
+                .or(() -> ByteKind.of(value).isText() ? format.newError(value.text(), typedAs) : Optional.empty());
     }
 }

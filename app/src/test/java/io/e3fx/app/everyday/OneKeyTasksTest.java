@@ -2,6 +2,7 @@ package io.e3fx.app.everyday;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.app.EditorWindow;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.WriteCaution;
@@ -111,6 +112,43 @@ class OneKeyTasksTest extends EditorWindow {
         driver.click("Rename");
 
         assertThat(get("/b")).isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/shop/config.yaml", "/shop/config"})
+    void pastedYamlWithAWrongColonIsNotWrittenUnasked(String key) {
+        connect();
+        driver.choose(AppCommand.NEW_KEY);
+        driver.enter("#new-path", key);
+        driver.press(KeyCode.TAB);
+        paste("server:\n  port: 80\ndata\uff1a\n  pool: 8\n");
+        driver.expect("the error", () -> driver.showsPartly("Invalid YAML"));
+
+        driver.click("#dialog-action");
+        assertThat(cluster.entry(key)).isEmpty();
+        driver.click("Write anyway");
+
+        assertThat(get(key)).contains("pool");
+    }
+
+    @Test
+    void saveChecksAgainstTheStoredFormat() {
+        put("/config", "name: shop\nport: 80\n");
+        connect();
+        focusKey("/config");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        paste("cache:\n\u00a0 size: 64\n");
+        driver.expect("the error", () -> driver.showsPartly("indented with a no-break"));
+
+        run(AppCommand.SAVE);
+
+        driver.expect("the question", () -> driver.shows("Save anyway"));
+        assertThat(get("/config")).startsWith("name");
+    }
+
+    private void paste(String text) {
+        driver.robot().interact(() -> ClipboardText.copy(text));
+        driver.press(KeyCode.SHORTCUT, KeyCode.V);
     }
 
     private void openConfigInProduction() {

@@ -3,6 +3,7 @@ package io.e3fx.app.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.keyspace.syntax.Formats;
@@ -10,6 +11,7 @@ import io.e3fx.keyspace.syntax.Reformatted;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -192,21 +194,22 @@ class FormatTest {
                 "<a/>             | <a>               | XML",
                 "'a: 1\nb: 2'     | 'a: 1\n b: 2'     | YAML",
                 "{\"a\": 1}       | {\"a\": 2}        |",
-                "{\"a\": 1}       | off               |",
+                "{\"a\": 1}       | off               | JSON",
                 "{\"a\": }        | {\"a\": 1         |",
-                "off              | {\"a\": 1         |",
+                "off              | {\"a\": 1         | JSON",
                 "'A=1\nB=2'       | 'A=1\nB'          |"
             })
     void warnsWhenValidValueBecomesInvalid(String before, String value, Format broken) {
-        assertThat(ValueWarning.of(Bytes.of(before), Bytes.of(value))).satisfies(warning -> {
-            if (broken == null) {
-                assertThat(warning).isEmpty();
-            } else {
-                assertThat(warning.orElseThrow())
-                        .isInstanceOfSatisfying(
-                                ValueWarning.Broken.class,
-                                found -> assertThat(found.format()).isEqualTo(broken));
-            }
-        });
+        assertThat(ValueWarning.of(TreePath.of("/a"), Optional.empty(), Bytes.of(before), Bytes.of(value)))
+                .satisfies(warning -> {
+                    if (broken == null) {
+                        assertThat(warning).isEmpty();
+                    } else {
+                        assertThat(warning.orElseThrow())
+                                .isInstanceOfSatisfying(
+                                        ValueWarning.Broken.class,
+                                        found -> assertThat(found.format()).isEqualTo(broken));
+                    }
+                });
     }
 }

@@ -3,6 +3,7 @@ package io.e3fx.app.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.keyspace.syntax.Formats;
@@ -79,8 +80,10 @@ class FormatsTest {
                 .isEqualTo(new FormatCheck.Invalid(3, 1, "", Optional.of(new Mistake.RepeatedKey("a", 1))));
         assertThat(Format.of(value)).isEqualTo(Format.YAML);
         assertThat(Formats.pretty(Format.YAML, value)).isInstanceOf(Reformatted.Done.class);
-        assertThat(ValueWarning.of(Bytes.of("a: 1\nb: 2"), Bytes.of(value))).isPresent();
-        assertThat(ValueWarning.of(Bytes.of(value), Bytes.of("a: 1\nb: ["))).isPresent();
+        assertThat(ValueWarning.of(TreePath.of("/a"), Optional.empty(), Bytes.of("a: 1\nb: 2"), Bytes.of(value)))
+                .isPresent();
+        assertThat(ValueWarning.of(TreePath.of("/a"), Optional.empty(), Bytes.of(value), Bytes.of("a: 1\nb: [")))
+                .isPresent();
     }
 
     @ParameterizedTest
@@ -265,8 +268,10 @@ class FormatsTest {
 
     @Test
     void warnsOfReplacementCharacter() {
-        assertThat(ValueWarning.of(Bytes.of(""), Bytes.of("plain"))).isEmpty();
-        assertThat(ValueWarning.of(Bytes.of(""), Bytes.of("a\uFFFDb\uFFFD"))).contains(new ValueWarning.LostBytes(2));
+        assertThat(ValueWarning.of(TreePath.of("/a"), Optional.empty(), Bytes.of(""), Bytes.of("plain")))
+                .isEmpty();
+        assertThat(ValueWarning.of(TreePath.of("/a"), Optional.empty(), Bytes.of(""), Bytes.of("a\uFFFDb\uFFFD")))
+                .contains(new ValueWarning.LostBytes(2));
     }
 
     @Test

@@ -182,7 +182,7 @@ final class DraftSaver {
             editor.handle(key, new Input.Merged(merged.get(), theirs));
             send(
                     new Attempt(key, merged.get(), attempt.charset(), attempt.repeats() + 1, attempt.consent()),
-                    new Input.Save(attempt.charset()));
+                    new Input.Save(new DraftSyntax(attempt.charset(), editor.selectedFormat(key))));
         });
     }
 

@@ -25,6 +25,7 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.task.KeyWrite;
 import io.e3fx.keyspace.task.WrittenKeys;
 import java.util.ArrayList;
@@ -89,8 +90,13 @@ public final class DraftTransaction {
 
     /** Validates the drafts in the background. */
     public Subscription preview(Consumer<List<Preview>> done) {
+        Map<TreePath, Optional<Format>> formats = new HashMap<>();
+        drafts.forEach(draft -> formats.put(draft.key(), editor.selectedFormat(draft.key())));
         return background.runInterruptibly(
-                () -> drafts.stream().map(DraftTransaction::preview).toList(), done);
+                () -> drafts.stream()
+                        .map(draft -> preview(draft, formats.getOrDefault(draft.key(), Optional.empty())))
+                        .toList(),
+                done);
     }
 
     /** Words the drafts as a text for a review, in the background. */
@@ -107,10 +113,10 @@ public final class DraftTransaction {
         return report;
     }
 
-    private static Preview preview(Draft draft) {
+    private static Preview preview(Draft draft, Optional<Format> selected) {
         Bytes before = draft.readableBase();
         Bytes after = draft.readableText();
-        return new Preview(draft.key(), before, after, ValueWarning.of(before, after));
+        return new Preview(draft.key(), before, after, ValueWarning.of(draft.key(), selected, before, after));
     }
 
     /** Why the transaction cannot be sent now, as far as is known without a request. */

@@ -8,7 +8,6 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
-import java.nio.charset.Charset;
 import java.util.Optional;
 
 /**
@@ -232,13 +231,13 @@ public sealed interface EditState {
         record Typed(Bytes draft) implements Input {}
 
         /** The user asked to save the draft, which is validated as text in this charset. */
-        record Save(Charset charset) implements Input {}
+        record Save(DraftSyntax syntax) implements Input {}
 
         /** The user confirmed a save despite a warning. */
         record SaveAnyway() implements Input {}
 
         /** The user asked to recreate the removed key from the draft. */
-        record Recreate(Charset charset) implements Input {}
+        record Recreate(DraftSyntax syntax) implements Input {}
 
         /** The draft is being saved in one transaction with others, after a review that included its warning. */
         record SaveTogether() implements Input {}
@@ -263,7 +262,7 @@ public sealed interface EditState {
         record Revert() implements Input {}
 
         /** The user asked to save the draft over {@code seen}. A later version is still a conflict. */
-        record Overwrite(KeyNode seen, Charset charset) implements Input {}
+        record Overwrite(KeyNode seen, DraftSyntax syntax) implements Input {}
 
         /**
          * The user completed a merge.

@@ -1,7 +1,5 @@
 package io.e3fx.app.keys.editor;
 
-import io.e3fx.app.format.EncodedText;
-import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.keys.editor.EditState.Comparing;
 import io.e3fx.app.keys.editor.EditState.Editing;
 import io.e3fx.app.keys.editor.EditState.Gone;
@@ -23,7 +21,6 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
-import java.nio.charset.Charset;
 import java.util.Optional;
 
 /** The transitions of {@link EditState}. Stateless. */
@@ -70,19 +67,19 @@ final class EditTransitions {
             case Input.Begin _ -> begin(state);
             case Input.Hold hold -> hold(state, hold.reason());
             case Input.Typed typed -> typed(state, typed.draft());
-            case Input.Save(Charset charset) -> save(state, charset);
+            case Input.Save(DraftSyntax syntax) -> save(state, syntax);
             case Input.SaveAnyway _ -> saveAnyway(state);
             case Input.SaveTogether _ ->
                 state instanceof Editing editing
                         ? new Saving(editing.base(), editing.draft(), editing.theirs())
                         : state;
             case Input.Withdrawn _ -> state instanceof Saving saving ? notSaved(saving, NONE) : state;
-            case Input.Recreate(Charset charset) -> recreate(state, charset);
+            case Input.Recreate(DraftSyntax syntax) -> recreate(state, syntax);
             case Input.Written written -> state instanceof Saving saving ? written(saving, written) : state;
             case Input.ServerChanged changed -> serverChanged(state, changed.node());
             case Input.ServerRemoved removed -> serverRemoved(state, removed);
             case Input.Revert _ -> revert(state);
-            case Input.Overwrite(KeyNode seen, Charset charset) -> overwrite(state, seen, charset);
+            case Input.Overwrite(KeyNode seen, DraftSyntax syntax) -> overwrite(state, seen, syntax);
             case Input.Merged merged -> merged(state, merged);
         };
     }
@@ -237,21 +234,20 @@ final class EditTransitions {
         return note instanceof Note.Warned || note instanceof Note.LeaseGone ? NONE : note;
     }
 
-    private static EditState save(EditState state, Charset charset) {
+    private static EditState save(EditState state, DraftSyntax syntax) {
         if (state instanceof Editing editing
                 && editing.theirs() instanceof Theirs.Changed(KeyNode now)
                 && editing.isAlreadyStored()) {
             return new Viewing(now, ViewNote.UP_TO_DATE);
         }
         return state instanceof Editing editing && editing.canSave()
-                ? warned(editing, charset)
-                        .orElseGet(() -> new Saving(editing.base(), editing.draft(), editing.theirs()))
+                ? warned(editing, syntax).orElseGet(() -> new Saving(editing.base(), editing.draft(), editing.theirs()))
                 : state;
     }
 
-    private static EditState recreate(EditState state, Charset charset) {
+    private static EditState recreate(EditState state, DraftSyntax syntax) {
         return state instanceof Editing editing && editing.theirs() instanceof Theirs.Removed
-                ? warned(editing, charset).orElseGet(() -> created(editing))
+                ? warned(editing, syntax).orElseGet(() -> created(editing))
                 : state;
     }
 
@@ -287,9 +283,8 @@ final class EditTransitions {
     }
 
     /** Returns the state with a warning attached, if saving the draft needs one. */
-    private static Optional<EditState> warned(Editing editing, Charset charset) {
-        Bytes before = EncodedText.toUtf8(editing.base().value().orElse(Bytes.EMPTY), charset);
-        return ValueWarning.of(before, EncodedText.toUtf8(editing.draft(), charset))
+    private static Optional<EditState> warned(Editing editing, DraftSyntax syntax) {
+        return syntax.warning(editing.base(), editing.draft())
                 .map(warning ->
                         new Editing(editing.base(), editing.draft(), editing.theirs(), new Note.Warned(warning)));
     }
@@ -406,9 +401,9 @@ final class EditTransitions {
         };
     }
 
-    private static EditState overwrite(EditState state, KeyNode seen, Charset charset) {
+    private static EditState overwrite(EditState state, KeyNode seen, DraftSyntax syntax) {
         return state instanceof Editing editing
-                ? save(merged(editing, new Input.Merged(editing.draft(), seen)), charset)
+                ? save(merged(editing, new Input.Merged(editing.draft(), seen)), syntax)
                 : state;
     }
 

@@ -82,6 +82,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         loading = new LoadingDelay(values.background().scheduler(), this::show);
         subscriptions.add(loading::stop);
         value.deferLayout();
+        model.setFormats(values.choices()::format);
         value.finder().setEditRelease(this::endUnchangedEdit);
         model.setTypingFinisher(value::finishTyping);
         subscriptions.add(() -> model.setTypingFinisher(() -> {}));

@@ -17,6 +17,7 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.syntax.Format;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -58,6 +59,7 @@ public final class EditorViewModel {
     private boolean isSavingBlocked;
     private Runnable typingFinisher = () -> {};
     private Charset charset = StandardCharsets.UTF_8;
+    private Function<TreePath, Optional<Format>> formats = _ -> Optional.empty();
     private Predicate<TreePath> hasDraftInOtherPage = _ -> false;
     private Listener listener = new Listener() {};
     private Runnable onLoaded = () -> {};
@@ -405,7 +407,7 @@ public final class EditorViewModel {
     public void overwrite() {
         if (state.get() instanceof EditState.Editing editing
                 && editing.theirs() instanceof EditState.Theirs.Changed(KeyNode seen)) {
-            write(new Input.Overwrite(seen, charset));
+            write(new Input.Overwrite(seen, shownSyntax()));
         }
     }
 
@@ -438,14 +440,27 @@ public final class EditorViewModel {
         publishDrafts();
     }
 
+    /** Sets where the formats come from that the user has selected. */
+    void setFormats(Function<TreePath, Optional<Format>> selected) {
+        formats = selected;
+    }
+
+    Optional<Format> selectedFormat(TreePath key) {
+        return formats.apply(key);
+    }
+
+    private DraftSyntax shownSyntax() {
+        return new DraftSyntax(charset, state.get().path().flatMap(formats));
+    }
+
     /** Saves the draft if the key has not changed since it was read. */
     public void save() {
-        write(new Input.Save(charset));
+        write(new Input.Save(shownSyntax()));
     }
 
     /** Saves a merged text once the user has seen how it differs from the server's value. */
     void saveAfterReview() {
-        write(new Input.Save(charset), listener::reviewMerged);
+        write(new Input.Save(shownSyntax()), listener::reviewMerged);
     }
 
     /** Saves the draft despite a warning. */
@@ -455,7 +470,7 @@ public final class EditorViewModel {
 
     /** Recreates a removed key from the draft. */
     public void recreate() {
-        write(new Input.Recreate(charset));
+        write(new Input.Recreate(shownSyntax()));
     }
 
     private void write(Input input) {

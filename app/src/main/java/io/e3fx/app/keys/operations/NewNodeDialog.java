@@ -111,6 +111,9 @@ public final class NewNodeDialog extends RequestDialog {
 
         value = new ValueField("new-value", context, action(), this::showError);
         scope().add(value::close);
+        if (kind == Kind.KEY) {
+            value.followName(path.textProperty());
+        }
         askBeforeDropping(value::hasTypedValue, context.texts());
 
         append(
@@ -146,7 +149,7 @@ public final class NewNodeDialog extends RequestDialog {
     public void showCopy(KeyRow source, TreePath suggestion) {
         KeyPathInput.suggest(path, suggestion.toString(), connection);
         suggestsName = true;
-        value.set(source.value().orElse(Bytes.EMPTY));
+        value.setStored(source.value().orElse(Bytes.EMPTY));
         if (source.lease() != 0) {
             ttl.setText(Lease.hexId(source.lease()));
         } else {

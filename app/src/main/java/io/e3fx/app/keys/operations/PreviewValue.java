@@ -1,5 +1,7 @@
 package io.e3fx.app.keys.operations;
 
+import io.e3fx.app.format.EncodedText;
+import java.nio.charset.Charset;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.page.PageContext;
@@ -248,7 +250,10 @@ public final class PreviewValue extends VBox implements AutoCloseable {
                 continue;
             }
             TreePath key = TreePath.of(edit.planned().target().bytes(), separator);
-            switch (ValueWarning.of(source, edit.value()).orElse(null)) {
+            Charset charset = editor.selectedCharset(key);
+            Optional<ValueWarning> warning = ValueWarning.of(
+                    key, context.choices().format(key), EncodedText.toUtf8(source, charset), EncodedText.toUtf8(edit.value(), charset));
+            switch (warning.orElse(null)) {
                 case ValueWarning.Broken broken ->
                     warnings.add(ui.text("broken", key, context.texts().get("format." + broken.format())));
                 case ValueWarning.BrokenMessage _ -> warnings.add(ui.text("protobuf", key));

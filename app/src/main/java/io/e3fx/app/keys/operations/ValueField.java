@@ -68,6 +68,20 @@ final class ValueField extends VBox implements AutoCloseable {
         return editor.valueProperty().get();
     }
 
+    /** Takes the key's name from this field, because its extension can decide the format. */
+    void followName(ObservableValue<String> name) {
+        name.subscribe(now -> {
+            editor.setName(now.strip());
+            clearWarning();
+        });
+    }
+
+    /** Starts from a value that the cluster has, whose format then applies. */
+    void setStored(Bytes value) {
+        editor.setBase(value);
+        set(value);
+    }
+
     void set(Bytes value) {
         editor.show(TreePath.ROOT, value);
         markUntyped();
@@ -89,7 +103,7 @@ final class ValueField extends VBox implements AutoCloseable {
             editor.focus();
             return false;
         }
-        Optional<ValueWarning> warning = hasWarned ? Optional.empty() : editor.warningForNewValue();
+        Optional<ValueWarning> warning = hasWarned ? Optional.empty() : editor.warning();
         if (warning.isPresent()) {
             hasWarned = true;
             action.setText(texts.get("new.anyway"));

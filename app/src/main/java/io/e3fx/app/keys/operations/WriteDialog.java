@@ -82,11 +82,12 @@ final class WriteDialog extends RequestDialog {
 
         value = new ValueField("write-value", page.context(), action(), this::showError);
         scope().add(value::close);
+        value.followName(key.textProperty());
         askBeforeDropping(value::hasTypedValue, page.context().texts());
 
         ttl.setPromptText(page.text("ttl.prompt"));
         if (shown.orElse(null) instanceof KeyRow row) {
-            row.value().ifPresent(value::set);
+            row.value().ifPresent(value::setStored);
             prevIndex.setText(Long.toString(row.modRevision()));
             if (row.lease() == 0) {
                 // A v2 put without a TTL makes the key permanent. Detaching a v3 key has its own confirmation.

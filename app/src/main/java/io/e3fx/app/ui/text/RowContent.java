@@ -132,7 +132,8 @@ record RowContent(String number, int offset, int column, List<Run> runs) {
             return;
         }
         String shown = VisibleCharacters.shown(text, from, to);
-        if (!runs.isEmpty() && (shown.isBlank() || runs.getLast().pseudoClass().equals(pseudoClass))) {
+        boolean needsNoStyle = shown.isBlank() && !pseudoClass.equals(SYMBOL_STYLE);
+        if (!runs.isEmpty() && (needsNoStyle || runs.getLast().pseudoClass().equals(pseudoClass))) {
             Run last = runs.removeLast();
             runs.add(new Run(last.text() + shown, last.pseudoClass()));
         } else {

@@ -18,6 +18,7 @@ import io.e3fx.keyspace.kubernetes.EncryptedValue;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.keyspace.syntax.JsonMistake;
 import io.e3fx.keyspace.syntax.Mistake;
+import io.e3fx.keyspace.syntax.YamlMistake;
 import java.util.List;
 import java.util.Optional;
 import javafx.geometry.Pos;
@@ -72,7 +73,8 @@ final class ProblemBar extends HBox implements AutoCloseable {
                 model.stateProperty(),
                 model.contentProperty(),
                 model.decryption().resultProperty());
-        subscriptions.add(model.stateProperty().map(now -> now.wishes().disclosure()).subscribe(boxes::select));
+        subscriptions.add(
+                model.stateProperty().map(now -> now.wishes().disclosure()).subscribe(boxes::select));
     }
 
     @Override
@@ -183,6 +185,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
     private String describe(Mistake mistake) {
         return switch (mistake) {
             case JsonMistake known -> texts.get("value.mistake." + known);
+            case YamlMistake known -> texts.get("value.mistake." + known);
             case Mistake.RepeatedKey(String name, int line) ->
                 texts.get("value.mistake.repeated", name, String.valueOf(line));
         };

@@ -46,7 +46,7 @@ public final class ValueChoices {
     }
 
     /** The format that the user selected for the key, if any. */
-    Optional<Format> format(TreePath key) {
+    public Optional<Format> format(TreePath key) {
         return Optional.ofNullable(formats.get(key));
     }
 

@@ -18,8 +18,8 @@ sealed interface ValueInput {
     /** The shown key has another value, which the user has not typed here. */
     record Replaced(ValueState.Value value) implements ValueInput {}
 
-    /** The same bytes were written again. */
-    record Rewritten(long modRevision) implements ValueInput {}
+    /** The same bytes have another revision or name, or would replace another value. */
+    record Relabelled(ValueState.Value value) implements ValueInput {}
 
     /** The attempt to decrypt the value has ended. */
     record Decrypted(ByteKind kind, boolean isOpening) implements ValueInput {}

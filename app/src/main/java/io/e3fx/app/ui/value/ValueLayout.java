@@ -36,6 +36,10 @@ final class ValueLayout {
         base = value;
     }
 
+    Bytes base() {
+        return base;
+    }
+
     boolean isDraft(Bytes value) {
         return !base.isEmpty() && !base.equals(value);
     }

@@ -221,11 +221,14 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         return model.selectedCharset(key);
     }
 
-    /** The warning, if any, before the value is written without a stored one to compare it with. */
-    public Optional<ValueWarning> warningForNewValue() {
-        ValueState now = model.stateProperty().get();
-        return ValueWarning.ofNew(
-                model.contentProperty().get(), now.selected(), now.facts().detected());
+    /** The warning, if any, before the value is written. */
+    public Optional<ValueWarning> warning() {
+        return model.stateProperty().get().warning();
+    }
+
+    /** Sets the name of the key that a dialog writes, whose extension can decide the format. */
+    public void setName(String name) {
+        model.setName(name);
     }
 
     /** Makes the text a field of a dialog. Tab skips the toolbar on its way in, and Shift+Tab reaches it. */
@@ -257,7 +260,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         model.show(key, value, modRevision);
     }
 
-    /** Sets the stored value of the key that is shown next, so that a draft of it keeps its layout. */
+    /** Sets the stored value of the key that is shown next, so that a draft of it keeps its layout and format. */
     public void setBase(Bytes stored) {
         model.layout().setBase(stored);
     }

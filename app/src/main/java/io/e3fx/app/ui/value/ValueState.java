@@ -1,12 +1,14 @@
 package io.e3fx.app.ui.value;
 
-import io.e3fx.keyspace.kubernetes.KubernetesObject;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.EncodedText;
+import io.e3fx.app.format.KeyFormat;
+import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.ui.value.KeyViews.View;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.kubernetes.Disclosure;
+import io.e3fx.keyspace.kubernetes.KubernetesObject;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import java.nio.charset.Charset;
@@ -20,7 +22,8 @@ import java.util.Optional;
  * @param facts the detected properties; those of the previous text until the analysis finishes
  * @param check the validation result; absent until it is available
  */
-record ValueState(Value value, boolean mayType, Wishes wishes, Screen screen, Facts facts, Optional<FormatCheck> check) {
+record ValueState(
+        Value value, boolean mayType, Wishes wishes, Screen screen, Facts facts, Optional<FormatCheck> check) {
 
     ValueState {
         // A Secret is masked again each time it is shown, so it has no view to return to.
@@ -29,11 +32,23 @@ record ValueState(Value value, boolean mayType, Wishes wishes, Screen screen, Fa
         }
     }
 
-    /** The value, with all that has been typed. Its mod revision is 0 if it is unknown. */
-    record Value(TreePath key, EncodedText content, long modRevision) {
+    /**
+     * The value, with all that has been typed.
+     *
+     * @param name the name under which it is written, which in a dialog is not that of its key
+     * @param stored the value that it replaces; empty if there is none
+     * @param modRevision 0 if it is unknown
+     */
+    record Value(TreePath key, String name, Bytes stored, EncodedText content, long modRevision) {
+
+        Value with(EncodedText next) {
+            return new Value(key, name, stored, next, modRevision);
+        }
 
         private boolean isSecret() {
-            return KubernetesObject.of(content.bytes()).filter(KubernetesObject::isSecret).isPresent();
+            return KubernetesObject.of(content.bytes())
+                    .filter(KubernetesObject::isSecret)
+                    .isPresent();
         }
     }
 
@@ -73,7 +88,7 @@ record ValueState(Value value, boolean mayType, Wishes wishes, Screen screen, Fa
 
     static ValueState initial() {
         return new ValueState(
-                new Value(TreePath.ROOT, EncodedText.of(Bytes.EMPTY), 0),
+                new Value(TreePath.ROOT, "", Bytes.EMPTY, EncodedText.of(Bytes.EMPTY), 0),
                 false,
                 new Wishes(Optional.empty(), Optional.empty(), Disclosure.NONE),
                 new Screen(Display.AS_IS, StandardCharsets.UTF_8, Status.CURRENT, Optional.empty()),
@@ -104,6 +119,28 @@ record ValueState(Value value, boolean mayType, Wishes wishes, Screen screen, Fa
     /** The effective format: the selected one, or else the detected one. */
     Format format() {
         return selected().orElse(facts.detected());
+    }
+
+    KeyFormat keyFormat() {
+        return new KeyFormat(selected(), KeyFormat.textOf(storedInUtf8()), value.name());
+    }
+
+    /** The format that the text had before the latest edits. It counts only in a dialog, where no key is open. */
+    Format typedAs() {
+        return check.isPresent() && value.key().isRoot() ? facts.detected() : Format.PLAIN;
+    }
+
+    /** The warning, if any, before the value is written. May be slow. */
+    Optional<ValueWarning> warning() {
+        Bytes written = EncodedText.toUtf8(content().bytes(), content().charset());
+        return ValueWarning.of(keyFormat(), typedAs(), storedInUtf8(), written);
+    }
+
+    /** A value that is only displayed is itself the stored one. */
+    private Bytes storedInUtf8() {
+        boolean isOnlyDisplayed = !mayType && value.stored().isEmpty();
+        return EncodedText.toUtf8(
+                isOnlyDisplayed ? content().bytes() : value.stored(), content().charset());
     }
 
     /** Whether the value can be edited in the current display mode. */

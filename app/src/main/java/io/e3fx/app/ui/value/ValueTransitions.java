@@ -50,8 +50,7 @@ final class ValueTransitions {
         return switch (input) {
             case ValueInput.Opened opened -> opened(now, opened);
             case ValueInput.Replaced(Value value) -> loaded(now.with(value), /* isOpening= */ false);
-            case ValueInput.Rewritten(long modRevision) ->
-                objectChanged(now.with(new Value(now.value().key(), now.content(), modRevision)));
+            case ValueInput.Relabelled(Value value) -> relabelled(now, value);
             case ValueInput.Decrypted(ByteKind kind, boolean isOpening) -> presented(now, kind, isOpening);
             case ValueInput.EditingSet(boolean mayType) -> editingSet(now.withMayType(mayType));
             case ValueInput.Typed(Optional<EncodedText> content) -> new Step(typed(now, content));
@@ -91,7 +90,8 @@ final class ValueTransitions {
 
     /** Another value of the same key and kind stays in its mode, unless it can return to the selected one. */
     private static Step presented(ValueState before, ByteKind kind, boolean isOpening) {
-        ValueState now = before.with(Status.CURRENT).withFailure(Optional.empty()).with(before.facts(), Optional.empty());
+        ValueState now =
+                before.with(Status.CURRENT).withFailure(Optional.empty()).with(before.facts(), Optional.empty());
         Optional<View> view = now.view(kind, now.mayType());
         Display natural = now.naturalDisplay(kind, now.mayType());
         boolean returnsToView = view.isPresent() && !natural.isText() && natural != now.display();
@@ -154,13 +154,14 @@ final class ValueTransitions {
         if (content.isEmpty()) {
             return now.with(Status.INVALID).withFailure(Optional.of(new ConversionFailure.InvalidInput()));
         }
-        Value value = new Value(now.value().key(), content.get(), now.value().modRevision());
-        return now.with(value).with(Status.CURRENT).withFailure(Optional.empty());
+        return now.with(now.value().with(content.get())).with(Status.CURRENT).withFailure(Optional.empty());
     }
 
     private static Step formatSelected(ValueState before, ValueInput.FormatSelected selected) {
-        Wishes wishes = new Wishes(selected.format(), before.wishes().view(), before.wishes().disclosure());
-        ValueState now = before.with(wishes).with(before.facts(), Optional.empty()).withFailure(Optional.empty());
+        Wishes wishes = new Wishes(
+                selected.format(), before.wishes().view(), before.wishes().disclosure());
+        ValueState now =
+                before.with(wishes).with(before.facts(), Optional.empty()).withFailure(Optional.empty());
         if (now.display().isReformatted()) {
             return new Step(selecting(now, now.display(), now.charset()), ANALYSE, show(now));
         }
@@ -181,7 +182,8 @@ final class ValueTransitions {
         if (display.isText() && kind == ByteKind.TEXT) {
             return now.withView(Optional.empty());
         }
-        return now.withView(Optional.of(new View(display.isText() ? Display.AS_IS : display, charset, kind, now.format())));
+        return now.withView(
+                Optional.of(new View(display.isText() ? Display.AS_IS : display, charset, kind, now.format())));
     }
 
     private static Step ownText(ValueState before, Display wanted) {
@@ -190,6 +192,16 @@ final class ValueTransitions {
             return new Step(now);
         }
         return new Step(now, new Effect.Show(wanted, now.charset()), ANALYSE);
+    }
+
+    private static Step relabelled(ValueState before, Value value) {
+        boolean keepsFormat = value.stored().equals(before.value().stored())
+                && value.name().equals(before.value().name());
+        if (keepsFormat || !before.display().isText()) {
+            return objectChanged(before.with(value));
+        }
+        // A format that came from the previous name was not typed.
+        return new Step(before.with(value).with(before.facts(), Optional.empty()), ANALYSE);
     }
 
     private static Step objectChanged(ValueState now) {
@@ -205,5 +217,4 @@ final class ValueTransitions {
                 : new Step(now, new Effect.Show(Display.BYTES, now.charset()));
         return new Step(fallback.state().withFailure(Optional.of(rejected.failure())), fallback.effects());
     }
-
 }

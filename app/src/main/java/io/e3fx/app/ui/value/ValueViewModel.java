@@ -1,6 +1,5 @@
 package io.e3fx.app.ui.value;
 
-import io.e3fx.app.ui.value.ValueTransitions.Effect;
 import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.JsonEscapes;
 import io.e3fx.app.format.LineEndings;
@@ -8,6 +7,7 @@ import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.text.Spans;
 import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.app.ui.value.ValueState.Facts;
+import io.e3fx.app.ui.value.ValueTransitions.Effect;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.kubernetes.Disclosure;
@@ -41,7 +41,8 @@ final class ValueViewModel implements AutoCloseable {
     private final KeyCharsets charsets;
     private final KeyViews views = new KeyViews();
     private final ReadOnlyObjectWrapper<ValueState> state = new ReadOnlyObjectWrapper<>(ValueState.initial());
-    private final ReadOnlyObjectWrapper<EncodedText> content = new ReadOnlyObjectWrapper<>(state.get().content());
+    private final ReadOnlyObjectWrapper<EncodedText> content =
+            new ReadOnlyObjectWrapper<>(state.get().content());
     private final ReadOnlyObjectWrapper<Bytes> value = new ReadOnlyObjectWrapper<>(Bytes.EMPTY);
     private final ReadOnlyBooleanWrapper invalidInput = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<Spans> colours = new ReadOnlyObjectWrapper<>(Spans.none());
@@ -59,11 +60,12 @@ final class ValueViewModel implements AutoCloseable {
         converting = new Latest(context.background());
         layout = new ValueLayout(context.background());
         decryption = new ValueDecryption(context);
-        subscription = text.onEdit(this::edited).and(choices.encryptionProperty().subscribe((_, _) -> {
-            if (isEncrypted()) {
-                reopen(content.get());
-            }
-        }));
+        subscription = text.onEdit(this::edited)
+                .and(choices.encryptionProperty().subscribe((_, _) -> {
+                    if (isEncrypted()) {
+                        reopen(content.get());
+                    }
+                }));
     }
 
     /** The only place that changes the state. */
@@ -90,9 +92,13 @@ final class ValueViewModel implements AutoCloseable {
         switch (effect) {
             case Effect.Blank _ -> blank();
             case Effect.Decrypt(boolean isOpening) ->
-                decryption.start(key(), value.get(), () -> handle(
-                        new ValueInput.Decrypted(decryption.kind(content.get().kind()), isOpening)));
-            case Effect.ShowPreferredText _ -> showOwnText(choices.formatsJsonProperty().get());
+                decryption.start(
+                        key(),
+                        value.get(),
+                        () -> handle(new ValueInput.Decrypted(
+                                decryption.kind(content.get().kind()), isOpening)));
+            case Effect.ShowPreferredText _ ->
+                showOwnText(choices.formatsJsonProperty().get());
             case Effect.Show(Display display, Charset _) when display.isText() -> showOwnText(display.isExpansion());
             case Effect.Show(Display display, Charset charset) -> convert(display, charset);
             case Effect.Analyse _ -> analyse(Duration.ZERO);
@@ -167,24 +173,35 @@ final class ValueViewModel implements AutoCloseable {
     /** Shows a key's value. The display mode is the one that the user has selected for the key, if that fits the value. */
     void show(TreePath key, Bytes newValue, long modRevision) {
         boolean isSameKey = key.equals(key());
+        String name = isSameKey ? now().value().name() : key.toString();
         if (isSameKey && newValue.equals(value.get())) {
-            if (modRevision != now().value().modRevision()) {
-                decryption.finish();
-                handle(new ValueInput.Rewritten(modRevision));
-            }
+            relabel(new ValueState.Value(key, name, layout.base(), now().content(), modRevision));
             return;
         }
-        var next = new ValueState.Value(key, charsets.read(key, newValue, now().mayType()), modRevision);
-        load(isSameKey ? new ValueInput.Replaced(next) : new ValueInput.Opened(next, choices.format(key), views.get(key)));
+        EncodedText read = charsets.read(key, newValue, now().mayType());
+        var next = new ValueState.Value(key, name, layout.base(), read, modRevision);
+        load(
+                isSameKey
+                        ? new ValueInput.Replaced(next)
+                        : new ValueInput.Opened(next, choices.format(key), views.get(key)));
     }
 
     /** Shows the key in its default mode, because its bytes now mean something else. */
     private void reopen(EncodedText next) {
-        load(new ValueInput.Opened(withContent(next), choices.format(key()), Optional.empty()));
+        load(new ValueInput.Opened(now().value().with(next), choices.format(key()), Optional.empty()));
     }
 
-    private ValueState.Value withContent(EncodedText next) {
-        return new ValueState.Value(key(), next, now().value().modRevision());
+    /** Sets the name under which the value will be written. */
+    void setName(String name) {
+        ValueState.Value old = now().value();
+        relabel(new ValueState.Value(old.key(), name, old.stored(), old.content(), old.modRevision()));
+    }
+
+    private void relabel(ValueState.Value next) {
+        if (!next.equals(now().value())) {
+            decryption.finish();
+            handle(new ValueInput.Relabelled(next));
+        }
     }
 
     private void load(ValueInput input) {
@@ -209,7 +226,7 @@ final class ValueViewModel implements AutoCloseable {
         buffer().endUndoStep();
         EncodedText wanted = charsets.read(key(), value.get(), isEditable);
         if (!wanted.missingAt().equals(content.get().missingAt())) {
-            load(new ValueInput.Replaced(withContent(wanted)));
+            load(new ValueInput.Replaced(now().value().with(wanted)));
         }
         handle(new ValueInput.EditingSet(isEditable));
     }
@@ -244,7 +261,8 @@ final class ValueViewModel implements AutoCloseable {
             converting.cancel();
         }
         choices.selectFormat(key(), format);
-        handle(new ValueInput.FormatSelected(format, choices.formatsJsonProperty().get()));
+        handle(new ValueInput.FormatSelected(
+                format, choices.formatsJsonProperty().get()));
     }
 
     Charset selectedCharset(TreePath of) {
@@ -407,7 +425,11 @@ final class ValueViewModel implements AutoCloseable {
             return;
         }
         EncodedText own = wanted.isReformatted() ? EncodedText.of(Bytes.of(ownCharacters())) : content.get();
-        EncodedText source = decryption.plaintext().filter(_ -> wanted == Display.OBJECT).map(EncodedText::of).orElse(own);
+        EncodedText source = decryption
+                .plaintext()
+                .filter(_ -> wanted == Display.OBJECT)
+                .map(EncodedText::of)
+                .orElse(own);
         Format format = now().format();
         long revision = now().value().modRevision();
         Disclosure disclosure = now().wishes().disclosure();
@@ -439,7 +461,8 @@ final class ValueViewModel implements AutoCloseable {
         now().display()
                 .encoding()
                 .map(encoding -> encoding.decode(typed).map(bytes -> charsets.read(key(), bytes, false)))
-                .orElseGet(() -> Optional.of(EncodedText.encode(stored, content.get().charset())))
+                .orElseGet(() ->
+                        Optional.of(EncodedText.encode(stored, content.get().charset())))
                 .ifPresentOrElse(this::setTyped, () -> handle(new ValueInput.Typed(Optional.empty())));
         layout.compactLater(DEBOUNCE, typed, content.get().charset(), this::setTyped);
         analyse(DEBOUNCE);
@@ -465,23 +488,16 @@ final class ValueViewModel implements AutoCloseable {
         }
         ValueState now = now();
         EncodedText shown = now.content();
-        Format last = now.check().isPresent() ? now.facts().detected() : Format.PLAIN;
-        Format before = now.mayType() && last == Format.PLAIN && isSmallJson(shown) ? Format.JSON : last;
         String checked = now.display().isText() ? buffer().text() : shown.text();
         boolean isSmall = shown.bytes().size() <= MAX_SYNC_HIGHLIGHT_BYTES;
         if (isSmall && delay.isZero()) {
-            analysed(Analysis.of(shown, checked, now.display(), now.selected(), before));
+            analysed(Analysis.of(now, checked));
             return;
         }
         if (isSmall && now.display().isText()) {
             colours.set(Colours.of(now.format(), checked));
         }
-        analysing.run(delay, () -> Analysis.of(shown, checked, now.display(), now.selected(), before), this::analysed);
-    }
-
-    /** Recognizes JSON that is being typed, before its closing brace. */
-    private static boolean isSmallJson(EncodedText value) {
-        return value.bytes().size() <= MAX_SYNC_HIGHLIGHT_BYTES && Format.startsLikeJson(value.text());
+        analysing.run(delay, () -> Analysis.of(now, checked), this::analysed);
     }
 
     private void analysed(Analysis analysis) {

@@ -32,6 +32,9 @@ public enum Format {
      */
     private static final Pattern JSON_DIALECT = Pattern.compile("\\n\\{|\\s//|/\\*|\\$\\{|\\{\\{|\\{%");
 
+    /** A path such as {@code /pay/*} in a string does not begin a comment. */
+    private static final Pattern JSON_STRING = Pattern.compile("\"(?:[^\"\\\\\\n]++|\\\\.)*+\"");
+
     /**
      * Detects the format, defaulting to plain text. A value with syntax errors is recognized only if it begins
      * unmistakably, for example with an XML declaration. A single number, word or sentence is plain text.
@@ -103,7 +106,9 @@ public enum Format {
     /** Whether the text is meant to be JSON, although its end may be missing. */
     public static boolean startsLikeJson(String text) {
         return JSON_START.matcher(text).lookingAt()
-                && !JSON_DIALECT.matcher(text).find();
+                && !JSON_DIALECT
+                        .matcher(JSON_STRING.matcher(text).replaceAll("\"\""))
+                        .find();
     }
 
     private static boolean isWellFormed(Format format, String value) {

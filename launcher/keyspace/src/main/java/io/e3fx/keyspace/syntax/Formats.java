@@ -35,7 +35,7 @@ public final class Formats {
         return rules(format).isPresent();
     }
 
-    /** Like {@link #check}, but accepts a repeated YAML key. */
+    /** Like {@link #check}, but accepts a repeated YAML key and a {@link YamlMistake}. */
     public static FormatCheck checkSyntax(Format format, String value) {
         return checkWith(format, value, FormatRules::checkSyntax);
     }

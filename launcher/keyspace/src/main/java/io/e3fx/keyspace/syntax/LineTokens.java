@@ -15,6 +15,7 @@ final class LineTokens {
             int start = tokens.position();
             tokens.skipWhitespace();
             int indent = tokens.position() - start;
+            falseIndent(tokens);
             yamlLine(tokens);
             if (endsInBlockMark(text, tokens.position())) {
                 block(tokens, text, indent);
@@ -22,6 +23,14 @@ final class LineTokens {
             tokens.skipTo(tokens.endOfLine() + 1);
         }
         return tokens.found();
+    }
+
+    private static void falseIndent(Tokens tokens) {
+        int end = tokens.position();
+        while (end < tokens.length() && Character.getType(tokens.charAt(end)) == Character.SPACE_SEPARATOR) {
+            end++;
+        }
+        tokens.take(end, Token.Kind.CONTROL);
     }
 
     private static void yamlLine(Tokens tokens) {

@@ -1,7 +1,7 @@
 package io.e3fx.keyspace.syntax;
 
 /** A syntax error that can be described in the user's language. */
-public sealed interface Mistake permits JsonMistake, Mistake.RepeatedKey {
+public sealed interface Mistake permits JsonMistake, YamlMistake, Mistake.RepeatedKey {
 
     record RepeatedKey(String name, int firstLine) implements Mistake {}
 }

@@ -14,6 +14,8 @@ public record Token(int from, int to, Kind kind) {
         NUMBER,
         WORD,
         SIGN,
-        COMMENT
+        COMMENT,
+        /** Characters that do not do what they seem to. */
+        CONTROL
     }
 }

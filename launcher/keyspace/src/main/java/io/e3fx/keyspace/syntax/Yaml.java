@@ -74,9 +74,21 @@ final class Yaml implements FormatRules {
 
     @Override
     public FormatCheck check(String value) {
+        List<FalseIndents.Space> spaces = FalseIndents.find(value);
+        if (!spaces.isEmpty()) {
+            // A later syntax error is often only its consequence.
+            FalseIndents.Space first = spaces.getFirst();
+            return new FormatCheck.Invalid(first.line(), first.column(), "", Optional.of(YamlMistake.FALSE_INDENT));
+        }
         RepeatedKeys repeated = new RepeatedKeys();
-        FormatCheck syntax = checkSyntax(value, repeated::accept);
-        return syntax instanceof FormatCheck.Valid ? repeated.first().orElse(syntax) : syntax;
+        WideColons colons = new WideColons();
+        FormatCheck syntax = checkSyntax(value, event -> {
+            repeated.accept(event);
+            colons.accept(event);
+        });
+        return syntax instanceof FormatCheck.Valid
+                ? repeated.first().or(colons::first).orElse(syntax)
+                : syntax;
     }
 
     @Override

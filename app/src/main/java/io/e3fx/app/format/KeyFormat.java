@@ -1,0 +1,123 @@
+package io.e3fx.app.format;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.FormatCheck;
+import io.e3fx.keyspace.syntax.Formats;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Decides a key's one format, against which the line below its value and every write check. It is the user's choice, or
+ * else the stored value's, or else the extension's. Only without all three is it detected from the new text. Its methods
+ * parse, and so are slow for large values. Immutable.
+ *
+ * @param name the key's name or path
+ * @param stored the text of the stored value, or of a duplicate's source; empty for a new key
+ */
+public record KeyFormat(Optional<Format> selected, String stored, String name) {
+
+    private static final int MAX_SAMPLED_LINES = 200;
+    private static final int MAX_SAMPLED_CHARS = 200;
+    private static final Pattern YAML_LINE = Pattern.compile("- .*|[\\w.-]+(?::(?:\\p{Zs}.*)?|\uFF1A.*)");
+    private static final Pattern YAML_SECTION = Pattern.compile("[\\w.-]+[:\uFF1A]\\p{Zs}*");
+
+    /** Returns what a value in UTF-8 is as the {@link #stored} text. Binary data has no format. */
+    public static String textOf(Bytes stored) {
+        return stored.isText() ? stored.text() : "";
+    }
+
+    /**
+     * Returns the format that applies unless the user has selected one.
+     *
+     * @param typedAs the format that the text had before the latest edits, which a new key keeps through an error
+     */
+    public Format detect(String text, Format typedAs) {
+        Format own = Format.of(stored);
+        if (own != Format.PLAIN) {
+            return own;
+        }
+        return ofExtension().orElseGet(() -> {
+            Format broken = ofBrokenText(stored, Format.PLAIN);
+            return broken == Format.PLAIN ? ofBrokenText(text, typedAs) : broken;
+        });
+    }
+
+    private Optional<Format> ofExtension() {
+        int dot = name.lastIndexOf('.');
+        return switch (dot < 0 ? "" : name.substring(dot + 1).toLowerCase(Locale.ROOT)) {
+            case "json" -> Optional.of(Format.JSON);
+            case "yaml", "yml" -> Optional.of(Format.YAML);
+            case "xml" -> Optional.of(Format.XML);
+            case "toml", "ini", "properties", "env" -> Optional.of(Format.SETTINGS);
+            default -> Optional.empty();
+        };
+    }
+
+    private static Format ofBrokenText(String text, Format typedAs) {
+        Format found = Format.of(text, Format.startsLikeJson(text) ? Format.JSON : typedAs);
+        return found == Format.PLAIN && isMeantAsYaml(text) ? Format.YAML : found;
+    }
+
+    /** Prose and HTTP headers have colons too, so this needs a section, or an error that is only a wrong character. */
+    private static boolean isMeantAsYaml(String text) {
+        List<String> lines = text.lines()
+                .limit(MAX_SAMPLED_LINES)
+                .map(line -> line.substring(0, Math.min(line.length(), MAX_SAMPLED_CHARS)))
+                .map(line -> line.replaceFirst("^\\p{Zs}+", ""))
+                .filter(line -> !line.isBlank() && !line.startsWith("#") && !line.startsWith("---"))
+                .toList();
+        long yamlCount = lines.stream().filter(YAML_LINE.asMatchPredicate()).count();
+        boolean isMostlyYaml = lines.size() > 1 && 3 * yamlCount >= 2L * lines.size();
+        if (!isMostlyYaml) {
+            return false;
+        }
+        if (lines.stream().anyMatch(YAML_SECTION.asMatchPredicate())) {
+            return true;
+        }
+        String corrected = text.replace("\uFF1A", ": ").replace('\u00A0', ' ');
+        return text.contains(": ") && Format.of(corrected) == Format.YAML;
+    }
+
+    /**
+     * Validates a text in the key's format. A template is no error. Nor is JSON with comments, unless the stored value is strict
+     * JSON, which is all that its readers are known to accept.
+     */
+    public FormatCheck check(Format format, String text) {
+        if (text.isBlank() && stored.isBlank()) {
+            return new FormatCheck.Unchecked(FormatCheck.Reason.NO_RULES);
+        }
+        FormatCheck strict = Formats.check(format, text);
+        if (!(strict instanceof FormatCheck.Invalid error)) {
+            return strict;
+        }
+        boolean isStrictJson = format == Format.JSON && Formats.check(format, stored) instanceof FormatCheck.Valid;
+        return Dialects.recheck(format, text, error, !isStrictJson);
+    }
+
+    /** Returns the error of a text that is about to be written, unless the stored value has one that is as bad. */
+    Optional<ValueWarning.Broken> newError(String text, Format typedAs) {
+        Format format = selected.orElseGet(() -> detect(text, typedAs));
+        if (!(check(format, text) instanceof FormatCheck.Invalid error) || hadError(format, text)) {
+            return Optional.empty();
+        }
+        return Optional.of(new ValueWarning.Broken(format, error));
+    }
+
+    private boolean hadError(Format format, String text) {
+        // A value that is converted to another format had no error in its own.
+        Format own = detect(stored, Format.PLAIN);
+        Format storedAs = selected.isPresent() && !Formats.hasRules(own) ? format : own;
+        if (!(check(storedAs, stored) instanceof FormatCheck.Invalid)) {
+            return false;
+        }
+        // Programs can read YAML with a repeated key, which therefore excuses no syntax error.
+        return !isParsed(storedAs, stored) || isParsed(format, text);
+    }
+
+    private static boolean isParsed(Format format, String text) {
+        return Formats.checkSyntax(format, text) instanceof FormatCheck.Valid;
+    }
+}

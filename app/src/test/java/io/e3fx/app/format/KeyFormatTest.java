@@ -1,0 +1,135 @@
+package io.e3fx.app.format;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.e3fx.client.Bytes;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.syntax.Format;
+import io.e3fx.keyspace.syntax.FormatCheck;
+import io.e3fx.keyspace.syntax.Formats;
+import io.e3fx.keyspace.syntax.Token;
+import io.e3fx.keyspace.syntax.YamlMistake;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** In the tables, {@code ~} is a line break. */
+class KeyFormatTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            a           | server:~  port: 80~data:~  pool: 8 | server:~  port: 80~data：~  pool: 8       | YAML
+            a           | server:~  port: 80                 | server:~  port：80                        | YAML
+            a           | a: 1~b: 2                          | a: 1~b:~\u00a0 c: 2                       | YAML
+            a           | a: 1~b: 2                          | a: 1~b:~\u3000c: 2                        | YAML
+            a           | a: 1~b:~- c                        | a: 1~b:~- c~ \u00a0- d                    | YAML
+            a           | a: ${A}~b: 2                       | a: ${A}~b 2~c: 3                          | YAML
+            a.yaml      | {"a": 1}                           | a: 1~b: 2                                 | JSON
+            a           | {"a": 1}                           | ``                                        | JSON
+            a           | {"a": 1}                           | {"a": 1} // one                           | JSON
+            a           | {"a": 1}                           | {{"a": 1}}                                | JSON
+            a           | ``                                 | {"uri": "/pay/*" "id": "${x}"}            | JSON
+            a.json      | ``                                 | {~// one~"a": 1 "b": 2}                   | JSON
+            a.json      | ``                                 | {"a": 1,}                                 | JSON
+            config.YAML | ``                                 | a: [                                      | YAML
+            a           | ``                                 | server:~  port: 80~data：~  pool: 8       | YAML
+            a           | ``                                 | name: shop~port：80~mode: live            | YAML
+            a           | ``                                 | server:~  host: a~  port:80~  mode: live  | YAML
+            a.xml       | ``                                 | <a><b></a>                                | XML
+            a           | plain                              | {"a": 1 "b": 2}                           | JSON
+            """)
+    void asksAboutANewError(String name, String stored, String text, Format format) {
+        assertThat(warning(name, stored.replace('~', '\n'), text.replace('~', '\n')))
+                .containsInstanceOf(ValueWarning.Broken.class)
+                .map(warning -> ((ValueWarning.Broken) warning).format())
+                .contains(format);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            a.json | {"a": 1 "b": 2}  | {"a": 2 "b": 2}
+            a      | {"a": 1 "b": 2}  | {"a": 2 "b": 2}
+            a.yaml | a: [             | a: [1
+            a      | a: 1~a: 2        | a: 1~a: 3
+            a.json | a: 1~b: 2        | a: 1~b: 3
+            a.json | ``               | ``
+            a      | {"a": 1}         | {"a": {{ .A }}}
+            """)
+    void doesNotAskWithoutANewError(String name, String stored, String text) {
+        assertThat(warning(name, stored.replace('~', '\n'), text.replace('~', '\n')))
+                .isEmpty();
+    }
+
+    @Test
+    void selectedFormatComesFirst() {
+        TreePath key = TreePath.of("/a.json");
+        Bytes stored = Bytes.of("{\"a\": 1}");
+        assertThat(ValueWarning.of(key, Optional.of(Format.PLAIN), stored, Bytes.of("off")))
+                .isEmpty();
+        assertThat(ValueWarning.of(key, Optional.of(Format.XML), stored, Bytes.of("<a>")))
+                .isPresent();
+    }
+
+    @Test
+    void asksAboutLargeYaml() {
+        String stored =
+                IntStream.range(0, 10_000).mapToObj(i -> "key" + i + ": 1\n").collect(Collectors.joining());
+        assertThat(warning("a", stored, stored + "last: [")).isPresent();
+    }
+
+    @Test
+    void locatesAndMarksAFalseIndent() {
+        String text = "a: |\n  \u00a0text\nb:\n\u00a0 c: 1\n";
+        FormatCheck.Invalid error = (FormatCheck.Invalid) Formats.check(Format.YAML, text);
+        assertThat(error.line()).isEqualTo(4);
+        assertThat(error.mistake()).contains(YamlMistake.FALSE_INDENT);
+        int at = text.lastIndexOf('\u00a0');
+        assertThat(Formats.tokens(Format.YAML, text))
+                .filteredOn(token -> token.kind() == Token.Kind.CONTROL)
+                .containsExactly(new Token(at, at + 2, Token.Kind.CONTROL));
+    }
+
+    /** Each of 50 samples has four lengths, and is created and edited with and without its extension. */
+    @Test
+    void validValuesOfRealProgramsBringNoQuestion() throws IOException {
+        List<String> asked = new ArrayList<>();
+        int count = 0;
+        for (String sample : samples()) {
+            String name = sample.substring(0, sample.indexOf('\n'));
+            for (String host : List.of("db", "10.0.0.5", "shop.example.org", "pay-1.eu-west-1.internal")) {
+                String stored =
+                        sample.substring(name.length() + 1).stripTrailing().replace("HOST", host);
+                String edited = stored.replace("8080", "18443");
+                assertThat(edited).isNotEqualTo(stored);
+                count++;
+                for (String key : List.of(name, "value")) {
+                    warning(key, stored, edited).ifPresent(found -> asked.add(name + " edited as " + key + found));
+                    warning(key, "", stored).ifPresent(found -> asked.add(name + " created as " + key + found));
+                }
+            }
+        }
+        assertThat(asked).isEmpty();
+        assertThat(count).isEqualTo(200);
+    }
+
+    private static List<String> samples() throws IOException {
+        try (InputStream in = KeyFormatTest.class.getResourceAsStream("valid-values.txt")) {
+            return List.of(new String(in.readAllBytes(), UTF_8)
+                    .replace("\r", "")
+                    .substring(4)
+                    .split("(?m)^=== "));
+        }
+    }
+
+    private static Optional<ValueWarning> warning(String name, String stored, String text) {
+        return ValueWarning.of(TreePath.of("/" + name), Optional.empty(), Bytes.of(stored), Bytes.of(text));
+    }
+}

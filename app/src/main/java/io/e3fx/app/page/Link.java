@@ -5,6 +5,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
 import io.e3fx.keyspace.task.WrittenKeys;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A place in the app to navigate to. Links let one feature open another without depending on its classes.
@@ -36,8 +37,12 @@ public sealed interface Link {
     /** A link to the preview that precedes restoring keys from a snapshot. */
     record Restore(ShownCluster snapshot, List<TreePath> paths) implements Link {}
 
-    /** A link to the preview that restores the keys of an earlier change, which has this name. */
-    record RestoreChange(WrittenKeys keys, String name) implements Link {}
+    /**
+     * A link to the preview that restores the keys of an earlier change, which has this name.
+     *
+     * @param snapshot has the old values if the history has been compacted
+     */
+    record RestoreChange(WrittenKeys keys, String name, Optional<ShownCluster> snapshot) implements Link {}
 
     /**
      * A link to a comparison that can change the cluster which opens it. The directories are as typed.

@@ -8,6 +8,7 @@ import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import javafx.beans.property.ObjectProperty;
 
 /**
@@ -53,6 +54,9 @@ public interface PageHost extends WindowHost {
 
     /** Asks for a snapshot, opens it in its own tab, and shows the comparison that would take the cluster back to it. */
     void compareWithSnapshot(ShownCluster cluster, Optional<Path> suggested);
+
+    /** Asks for a snapshot and opens it. The cluster then follows the link that is made from it. */
+    void followWithSnapshot(ShownCluster cluster, Function<ShownCluster, Link> link);
 
     /** The files that were exported last; saved when they change. */
     ObjectProperty<RecentExports> recentExports();

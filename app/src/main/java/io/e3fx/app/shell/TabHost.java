@@ -30,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
@@ -110,6 +111,11 @@ final class TabHost extends WindowMessages implements PagesHost {
             }
             follow(cluster, new Link.Compare(snapshot, root, root, /* isRestore= */ true));
         });
+    }
+
+    @Override
+    public void followWithSnapshot(ShownCluster cluster, Function<ShownCluster, Link> link) {
+        shared.snapshots().chooseFor(cluster, Optional.empty(), snapshot -> follow(cluster, link.apply(snapshot)));
     }
 
     @Override

@@ -54,6 +54,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
@@ -230,6 +231,9 @@ class WorkspaceTest {
 
         @Override
         public void compareWithSnapshot(ShownCluster cluster, Optional<Path> suggested) {}
+
+        @Override
+        public void followWithSnapshot(ShownCluster cluster, Function<ShownCluster, Link> link) {}
 
         @Override
         public void toast(String message) {}

@@ -181,6 +181,14 @@ public final class ChangeTexts {
                 .orElse(summary);
     }
 
+    /** Like {@link #withReason}. Only a delete advises removing hidden keys: after a move, they have no copy. */
+    public String withAdvice(String summary, TaskLabel label, TaskReport report) {
+        boolean keepsOnlyHidden = !report.failures().isEmpty()
+                && report.failures().stream().allMatch(TaskFailure.HiddenKeysRemain.class::isInstance);
+        boolean advises = keepsOnlyHidden && label.activity() == TaskLabel.Activity.DELETE;
+        return texts.join(withReason(summary, report), advises ? texts.get("taskFailure.hidden.delete") : "");
+    }
+
     /** Shows the result of a task that has not done everything: as an error only if it has failed. */
     public void showIncomplete(String summary, TaskReport report, WindowHost host) {
         if (report.hasFailed()) {

@@ -263,7 +263,7 @@ final class ChangesViewModel {
 
     private void openRestore(WrittenKeys keys, String name, Consumer<Link> follow) {
         if (isShown) {
-            follow.accept(new Link.RestoreChange(keys, name));
+            follow.accept(new Link.RestoreChange(keys, name, Optional.empty()));
         }
     }
 

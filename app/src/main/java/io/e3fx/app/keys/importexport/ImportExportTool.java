@@ -77,10 +77,7 @@ public final class ImportExportTool implements Tool {
         });
         panes.onLink(
                 Link.RestoreChange.class,
-                link -> show(
-                                new ChangeSide(page, link.keys(), link.name(), panes::follow),
-                                Scope.BOTH,
-                                Activity.RESTORE)
+                link -> show(new ChangeSide(page, link, panes::follow), Scope.BOTH, Activity.RESTORE)
                         .preview());
         page.scope().add(copying::cancel);
         panes.onLink(Link.CopyPuts.class, link -> copyPuts(KeyScope.of(link.selection())));

@@ -267,11 +267,15 @@ public final class OperationCommands implements TreeDrops {
             done(message, number);
             return;
         }
+        String explained = texts.withAdvice(message, label, report);
         if (report.doneCount() == 0 || !canUndo(number)) {
-            texts.showIncomplete(message, report, host);
+            if (report.hasFailed()) {
+                host.warn(explained);
+            } else {
+                host.advise(explained);
+            }
             return;
         }
-        String explained = texts.withReason(message, report);
         Runnable revert = () -> undo.undoOrRedo(number, Direction.UNDO);
         if (report.hasFailed()) {
             host.warn(explained, page.text("changes.undo"), revert);

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
  * @param rowNotes what the user should know about single rows
  * @param doubtful the rows that the source does not vouch for. They form a group that is cleared at first.
  * @param sides present in a comparison, which describes its rows instead of ordering changes
- * @param selectsNothing whether all rows are cleared at first
  */
 public record Preview(
         Differences differences,
@@ -29,7 +28,14 @@ public record Preview(
         Map<Integer, String> rowNotes,
         BitSet doubtful,
         Optional<ComparedSides> sides,
-        boolean selectsNothing) {
+        Selection selection) {
+    /** Which rows are selected at first. A doubtful row or one with a lease never is. */
+    public enum Selection {
+        NOTHING,
+        PUTS,
+        PUTS_AND_DELETES
+    }
+
     /** The rows that one check box selects. A row is in at most one group. */
     enum Group {
         CREATE,
@@ -51,28 +57,34 @@ public record Preview(
     }
 
     public Preview(Differences differences, String note, Map<Integer, String> rowNotes, BitSet doubtful) {
-        this(differences, note, rowNotes, doubtful, Optional.empty(), false);
+        this(differences, note, rowNotes, doubtful, Optional.empty(), Selection.PUTS);
     }
 
     public Preview comparing(ComparedSides both) {
-        return new Preview(differences, note, rowNotes, doubtful, Optional.of(both), true);
+        return new Preview(differences, note, rowNotes, doubtful, Optional.of(both), Selection.NOTHING);
     }
 
     /** Returns this preview with all rows cleared at first, and with the reason as its note. */
     public Preview unselected(String reason) {
-        return new Preview(differences, reason, rowNotes, doubtful, sides, true);
+        return new Preview(differences, reason, rowNotes, doubtful, sides, Selection.NOTHING);
+    }
+
+    public Preview selectingDeletes() {
+        return new Preview(differences, note, rowNotes, doubtful, sides, Selection.PUTS_AND_DELETES);
     }
 
     Preview withEdits(Collection<ValueEdit> edits) {
-        return new Preview(differences.withEdits(edits), note, rowNotes, doubtful, sides, selectsNothing);
+        return new Preview(differences.withEdits(edits), note, rowNotes, doubtful, sides, selection);
     }
 
     /** Returns the rows that are cleared at first. */
     BitSet optionalRows() {
         BitSet rows = differences.optionalRows();
         rows.or(doubtful);
-        if (selectsNothing) {
-            rows.set(0, differences.list().size());
+        switch (selection) {
+            case NOTHING -> rows.set(0, differences.list().size());
+            case PUTS -> {}
+            case PUTS_AND_DELETES -> rows.andNot(rows(Group.DELETE));
         }
         return rows;
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
+import io.e3fx.app.KitSnapshots;
 import io.e3fx.app.KitWindow;
 import io.e3fx.app.LayoutCheck;
 import io.e3fx.app.console.RequestsTool;
@@ -335,11 +336,73 @@ class MyChangesTest extends KitWindow {
     }
 
     @Test
-    void saysThatTheHistoryIsCompacted() throws Throwable {
-        importKeys(List.of("/a"));
-        cluster.compact(cluster.revision());
+    void compactedImportLosesItsUnchangedKeysAndNamesTheOverwrittenOnes() throws Throwable {
+        put("/shop/price", "old");
+        importKeys(List.of("/shop/price", "/shop/added", "/shop/adopted"));
+        put("/shop/adopted", "a colleague's");
 
-        assertNoRestore("revision 1 has been compacted");
+        restoreAfterCompaction();
+        driver.expect("the name", () -> driver.shows("/shop/price") && driver.shows("overwritten; no old value"));
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("Delete 1 key");
+
+        assertThat(values()).containsOnlyKeys("/shop/price", "/shop/adopted");
+    }
+
+    @Test
+    void compactedImportIsTakenBackWithAnOlderSnapshot() throws Throwable {
+        put("/shop/price", "old");
+        put("/shop/stock", "last week's");
+        Path backup = home.resolve("week.db");
+        KitSnapshots.save(cluster, backup);
+        put("/shop/stock", "yesterday's");
+        importKeys(List.of("/shop/price", "/shop/stock", "/shop/added"));
+        String imported = get("/shop/stock");
+
+        restoreAfterCompaction();
+        takeValuesFrom(backup);
+        driver.expect("the doubt", () -> driver.shows("1 to check first"));
+        driver.click("Overwrite 1 key, delete 1 key");
+
+        assertThat(values()).isEqualTo(Map.of("/shop/price", "old", "/shop/stock", imported));
+    }
+
+    @Test
+    void compactedRenameKeepsTheOnlyCopy() throws Throwable {
+        put("/old", "last week's");
+        Path backup = home.resolve("week.db");
+        KitSnapshots.save(cluster, backup);
+        put("/old", "yesterday's");
+        connect();
+        driver.reveal("/old");
+        driver.choose(AppCommand.RENAME);
+        driver.enter("#transfer-place", "/new");
+        driver.click("#dialog-action");
+
+        restoreAfterCompaction();
+        driver.expect("no selection", () -> !driver.isUsable("#dialog-action") && driver.showsPartly("only copy"));
+        takeValuesFrom(backup);
+        driver.click("#dialog-action");
+
+        assertThat(values()).isEqualTo(Map.of("/old", "last week's", "/new", "yesterday's"));
+    }
+
+    private void restoreAfterCompaction() throws Throwable {
+        restart(() -> {
+            put("/other", "1");
+            cluster.delete("/other");
+            cluster.compact(cluster.revision());
+        });
+        driver.open("changes");
+        driver.click("#changeLog-ALL");
+        driver.click("#changes-restore");
+    }
+
+    private void takeValuesFrom(Path backup) {
+        driver.click("Take old values from a snapshot\u2026");
+        driver.enter("#snapshot-path", backup.toString());
+        driver.click("#dialog-action");
+        driver.expect("the old values", () -> driver.showsPartly("The old values are those of"));
     }
 
     @ParameterizedTest

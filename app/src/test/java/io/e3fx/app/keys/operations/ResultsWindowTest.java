@@ -65,6 +65,19 @@ class ResultsWindowTest extends KitWindow {
     }
 
     @Test
+    void moveDoesNotAdviseDeletingHiddenKeys() {
+        cluster.putV2("/a/shown", "1");
+        cluster.putV2("/a/_hidden", "2");
+        openPage(ApiVersion.V2);
+
+        transfer(AppCommand.RENAME, "/a", "/b");
+        driver.click("#dialog-action");
+
+        driver.expect("the reason", () -> driver.showsToast("hidden keys"));
+        assertThat(driver.showsToast("Also delete hidden keys")).isFalse();
+    }
+
+    @Test
     void movedEmptyDirectoryCountsOnce() {
         cluster.http("PUT", "/v2/keys/empty?dir=true", "");
         openPage(ApiVersion.V2);

@@ -49,6 +49,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,6 +87,23 @@ public final class TreePlanner {
 
     /** The directory that a file is compared with, and the keys in it that the file may only have omitted. */
     private record Rest(TreePath top, Predicate<TreePath> mayOmit) {}
+
+    /** Why a key of a compacted change is not simply taken back. */
+    public enum Doubt {
+        WRITTEN_SINCE,
+        /** The key had further writes between the snapshot and the change, or that is unknown. */
+        OUTDATED_IN_SNAPSHOT,
+        OVERWRITTEN_AND_LOST,
+        DELETED_AND_LOST
+    }
+
+    /**
+     * What takes back a change whose history has been compacted. A key without an old value is a blocked row.
+     *
+     * @param doubts by row
+     * @param mayHaveOnlyCopies whether a key that the change has created may be all that is left of one that it has deleted
+     */
+    public record PartialReversal(Differences differences, Map<Integer, Doubt> doubts, boolean mayHaveOnlyCopies) {}
 
     private final KeyAccess keys;
     private final ReadBounds bounds;
@@ -326,6 +344,37 @@ public final class TreePlanner {
                 Plan plan = planner().plan(new PlanOrigin(Plan.Kind.RESTORE, clock.instant()), puts, files);
                 return changed.mark(new Differences(plan, Losses.NONE)
                         .withDestination(created.entries().iterator(), List.of(), files));
+            });
+        }
+    }
+
+    /**
+     * Like {@link #compareBefore}, without the history. The change must list its writes.
+     *
+     * @param snapshot has the old values; must be older than the change
+     */
+    public PartialReversal compareCompacted(WrittenKeys written, Optional<KeyAccess> snapshot)
+            throws EtcdException, InterruptedException {
+        CompactedChange change = new CompactedChange(written.writes());
+        try (Spool<PlanItem<KeyEntry>> old = PlanItemCodec.newSpool();
+                Spool<PlanItem<KeyEntry>> others = PlanItemCodec.newSpool()) {
+            change.readCreated(
+                    keys.inBulk().keys().revisions().orElseThrow(),
+                    created -> others.add(created.key().bytes(), 0, PlanItem.inPlace(created)));
+            change.readOld(
+                    snapshot.flatMap(KeyAccess::revisions),
+                    found -> old.add(found.key().bytes(), 0, PlanItem.inPlace(found)),
+                    lost -> others.add(
+                            lost.key().bytes(), 0, PlanItem.inPlace(lost).blocked(Blocked.Reason.UNKNOWN_AT_SOURCE)));
+            var puts = new WantedPuts(old.entries().iterator(), change.restoredCount(), List.of());
+            return DiskLists.fill(files -> {
+                Plan plan = planner().plan(new PlanOrigin(Plan.Kind.FROM_SNAPSHOT, clock.instant()), puts, files);
+                Differences found = new Differences(plan, Losses.NONE)
+                        .withDestination(others.entries().iterator(), List.of(), files);
+                Map<Integer, Doubt> doubts = new HashMap<>();
+                found.rowsByKind()
+                        .forEach(row -> change.doubt(found.get(row).key()).ifPresent(doubt -> doubts.put(row, doubt)));
+                return new PartialReversal(found, doubts, change.mayHaveOnlyCopies());
             });
         }
     }

@@ -2,13 +2,17 @@ package io.e3fx.app.everyday;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.app.EditorWindow;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.connection.WriteCaution;
+import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.client.ApiVersion;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HexFormat;
+import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +148,49 @@ class OneKeyTasksTest extends EditorWindow {
 
         driver.expect("the question", () -> driver.shows("Save anyway"));
         assertThat(get("/config")).startsWith("name");
+    }
+
+    @Test
+    void comparisonWithAFileReadsFromThenToNowUntilItWrites() throws IOException {
+        Path file = Files.writeString(home.resolve("then.json"), "{\"/sync\": \"false\", \"/z\": \"1\"}");
+        put("/sync", "true");
+        connect();
+        driver.choose(AppCommand.COMPARE_WITH);
+        driver.click(driver.workspace().texts().get("compare.with.file"));
+        driver.type(file.toString());
+        driver.press(KeyCode.ENTER);
+        driver.expect(
+                "then to now", () -> driver.shows("false \u2192 true") && driver.showsPartly("(then.json \u2192"));
+        driver.click("#dialog-action");
+        driver.expect(
+                "the text", () -> Clipboard.getSystemClipboard().getString().contains("- false\n+ true"));
+
+        driver.click("#differences-OVERWRITE");
+
+        driver.expect("what is written", () -> driver.shows("true \u2192 false") && !driver.shows("false \u2192 true"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void restoredDraftOfAChangedKeyIsMarked(boolean isInSaveAll) throws Throwable {
+        put("/a", "1");
+        put("/b", "1");
+        connect();
+        focusKey("/a");
+        driver.type("2");
+        focusKey("/b");
+        driver.type("2");
+        restart(() -> put("/a", "theirs"));
+        driver.requireLive(ApiVersion.V3);
+
+        if (isInSaveAll) {
+            driver.choose(AppCommand.SAVE_ALL);
+        } else {
+            driver.open("drafts");
+        }
+
+        driver.expect("the mark", () -> driver.shows("Changed on the server"));
+        assertThat(driver.showsPartly("/a has changed on the server")).isEqualTo(isInSaveAll);
     }
 
     private void paste(String text) {

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.changes;
 
+import io.e3fx.app.keys.editor.DraftConflicts;
 import io.e3fx.app.keys.editor.DraftTransaction;
 import io.e3fx.app.keys.editor.DraftsView;
 import io.e3fx.app.keys.editor.EditorViewModel;
@@ -111,7 +112,10 @@ public final class ChangesTool implements Tool {
 
     private Node draftsPane(CommandTable commands) {
         DraftsView drafts = new DraftsView(
-                page.cluster().editor(),
+                new DraftConflicts(
+                        page.cluster().editor(),
+                        page.cluster().access(),
+                        page.context().background()),
                 openTab.andThen(_ -> commands.run(AppCommand.FOCUS_EDITOR)),
                 page.context().texts(),
                 page.scope());

@@ -10,6 +10,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeySource;
+import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Controls;
@@ -163,7 +164,13 @@ final class ClusterSide implements ComparisonSide {
         boolean isOneCluster = cluster.getValue().equals(currentCluster);
         return Optional.of(new ComparedSides(
                 new ComparedSides.Side(isOneCluster ? here : title, title + " " + here),
-                new ComparedSides.Side(isOneCluster ? there : otherTitle, otherTitle + " " + there)));
+                new ComparedSides.Side(isOneCluster ? there : otherTitle, otherTitle + " " + there),
+                revision(cluster.getValue()) < revision(currentCluster)));
+    }
+
+    /** A live cluster is newer than any snapshot. */
+    private static long revision(ShownCluster side) {
+        return side.session().snapshotSummary().map(SnapshotSummary::revision).orElse(Long.MAX_VALUE);
     }
 
     @Override

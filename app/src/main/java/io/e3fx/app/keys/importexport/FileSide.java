@@ -377,7 +377,9 @@ final class FileSide implements ComparisonSide {
         }
         String file = sourceName();
         return Optional.of(new ComparedSides(
-                new ComparedSides.Side(title, (title + " " + directory).strip()), new ComparedSides.Side(file, file)));
+                new ComparedSides.Side(title, (title + " " + directory).strip()),
+                new ComparedSides.Side(file, file),
+                /* isTherePast= */ true));
     }
 
     @Override

@@ -314,7 +314,8 @@ public abstract class PreviewDialog extends RequestDialog {
         Preview preview = model.editedProperty().get().orElseThrow();
         BitSet cleared = model.cleared().get();
         String heading = subject().isEmpty() ? title : title + "\n" + subject();
-        copying.run(() -> PreviewText.of(heading, preview, cleared, words), copied -> {
+        boolean isReversed = model.isReversed();
+        copying.run(() -> PreviewText.of(heading, preview, cleared, isReversed, words), copied -> {
             ClipboardText.copy(copied.text());
             status.setText(texts.join(texts.get("differences.copied"), copied.omission()));
         });

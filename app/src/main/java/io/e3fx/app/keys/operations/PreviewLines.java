@@ -26,14 +26,14 @@ record PreviewLines(Texts texts, char separator, EncryptionKeys encryption, bool
     record Line(int row, Kind kind, String kindText, String key, String change, String note) {}
 
     /** Blocks. */
-    Line read(Preview preview, int row, boolean isEdited) {
+    Line read(Preview preview, int row, boolean isEdited, boolean isReversed) {
         KeyDifference difference = preview.differences().get(row);
         return new Line(
                 row,
                 difference.kind(),
                 kind(preview, difference.kind()),
                 key(preview, difference),
-                (isEdited ? texts.get("preview.mark") + "   " : "") + change(preview, row, difference),
+                (isEdited ? texts.get("preview.mark") + "   " : "") + change(preview, row, difference, isReversed),
                 difference.kind() == Kind.BLOCKED ? "" : notes(preview, row, difference));
     }
 
@@ -100,7 +100,7 @@ record PreviewLines(Texts texts, char separator, EncryptionKeys encryption, bool
         return String.join(texts.get("differences.counts.between"), notes);
     }
 
-    private String change(Preview preview, int row, KeyDifference difference) {
+    private String change(Preview preview, int row, KeyDifference difference, boolean isReversed) {
         // The note says what the key gets instead of the source's TTL.
         boolean showsWantedTtl = isReadOnly || difference.lease().isEmpty();
         return switch (difference.kind()) {
@@ -108,7 +108,7 @@ record PreviewLines(Texts texts, char separator, EncryptionKeys encryption, bool
             case SAME, ONLY_IN_TARGET -> start(difference.current().orElseThrow(), true);
             case NEW -> start(difference.wanted().orElseThrow(), showsWantedTtl);
             case CHANGED ->
-                ChangeText.brief(values(difference), texts)
+                ChangeText.brief(values(difference, isReversed), texts)
                         + expiry("differences.expires.here", difference.current())
                         + expiry(
                                 "differences.expires.wanted",
@@ -140,8 +140,10 @@ record PreviewLines(Texts texts, char separator, EncryptionKeys encryption, bool
         return showsTtl && key.expires() ? text + " (" + expiry(key) + ")" : text;
     }
 
-    ChangeSummaries.Values values(KeyDifference row) {
-        return new ChangeSummaries.Values(value(row.current()), value(row.wanted())).decrypted(row.key(), encryption);
+    ChangeSummaries.Values values(KeyDifference row, boolean isReversed) {
+        Bytes from = value(isReversed ? row.wanted() : row.current());
+        Bytes to = value(isReversed ? row.current() : row.wanted());
+        return new ChangeSummaries.Values(from, to).decrypted(row.key(), encryption);
     }
 
     private static Bytes value(Optional<KeyEntry> node) {

@@ -171,6 +171,15 @@ final class PreviewModel implements AutoCloseable {
                 .filter(plan -> !plan.tally().equals(KeyTally.NONE));
     }
 
+    /** A comparison with the past reads from then to now, until a row is selected: from then on, it shows what is written. */
+    boolean isReversed() {
+        boolean isWithPast = edited.get()
+                .flatMap(Preview::sides)
+                .filter(ComparedSides::isTherePast)
+                .isPresent();
+        return isWithPast && plan().isEmpty();
+    }
+
     /** Like {@link #plan}, but the plan outlives this model, and the caller must close it. */
     Optional<Plan> takePlan() {
         Optional<Plan> plan = plan();

@@ -75,6 +75,8 @@ final class PreviewPane extends VBox implements AutoCloseable {
     /** The table reads this in the background. */
     private volatile Optional<Edited> edited = Optional.empty();
 
+    private volatile boolean isReversed;
+
     /** Creates the pane. {@code findMore} takes the place of the deletes while those are unknown. */
     PreviewPane(PreviewModel model, PreviewLines words, Node findMore, PageContext context) {
         this.model = model;
@@ -138,6 +140,7 @@ final class PreviewPane extends VBox implements AutoCloseable {
                 || !found.preview().rowNotes().isEmpty();
         table.getColumns().getLast().setVisible(hasNotes && !words.isReadOnly());
         hasDoubts = !found.preview().rows(Group.DOUBTFUL).isEmpty() && !words.isReadOnly();
+        isReversed = model.isReversed();
         found.preview().sides().ifPresent(this::nameSides);
         showCounts(found, found.preview());
         listRows(found);
@@ -147,8 +150,8 @@ final class PreviewPane extends VBox implements AutoCloseable {
         table.getColumns().getFirst().setText(sides.text("column.kind", ui.texts()));
         table.getColumns().getFirst().setPrefWidth(SIDE_WIDTH);
         table.getColumns().get(2).setPrefWidth(SIDES_VALUE_WIDTH);
-        table.getColumns().get(2).setText(sides.text("column.value", ui.texts()));
-        value.nameSides(sides);
+        table.getColumns().get(2).setText(sides.inOrder(isReversed).text("column.value", ui.texts()));
+        value.nameSides(sides, isReversed);
     }
 
     private void selectPlainGroups() {
@@ -193,7 +196,7 @@ final class PreviewPane extends VBox implements AutoCloseable {
     private Line readLine(Found found, int index) {
         int row = found.rows().get(index);
         Optional<Edited> ofRow = edited.filter(now -> now.rows().contains(row));
-        return words.read(ofRow.map(Edited::preview).orElse(found.preview()), row, ofRow.isPresent());
+        return words.read(ofRow.map(Edited::preview).orElse(found.preview()), row, ofRow.isPresent(), isReversed);
     }
 
     private void redraw() {
@@ -253,6 +256,11 @@ final class PreviewPane extends VBox implements AutoCloseable {
     }
 
     private void showSelection() {
+        if (isReversed != model.isReversed()) {
+            isReversed = !isReversed;
+            model.editedProperty().get().flatMap(Preview::sides).ifPresent(this::nameSides);
+            lines.ifPresent(PagedList::refresh);
+        }
         model.editedProperty()
                 .get()
                 .ifPresent(preview -> groups.forEach((group, box) -> {

@@ -19,10 +19,11 @@ import java.util.stream.Stream;
  */
 record PreviewText(String text, String omission) {
     /** Lists all rows but the identical ones. Blocks. */
-    static PreviewText of(String heading, Preview preview, BitSet cleared, PreviewLines words) {
+    static PreviewText of(String heading, Preview preview, BitSet cleared, boolean isReversed, PreviewLines words) {
         Texts texts = words.texts();
         BitSet same = preview.differences().rows(Kind.SAME);
         String sides = preview.sides()
+                .map(both -> both.inOrder(isReversed))
                 .map(both ->
                         "\n--- " + both.here().place() + "\n+++ " + both.there().place())
                 .orElse("");
@@ -37,7 +38,7 @@ record PreviewText(String text, String omission) {
             if (difference.kind() == Kind.BLOCKED) {
                 report.add(title, Bytes.EMPTY, Bytes.EMPTY);
             } else {
-                ChangeSummaries.Values values = words.values(difference);
+                ChangeSummaries.Values values = words.values(difference, isReversed);
                 report.add(title, values.before(), values.after());
             }
         }

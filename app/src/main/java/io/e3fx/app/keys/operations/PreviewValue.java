@@ -1,14 +1,12 @@
 package io.e3fx.app.keys.operations;
 
-import io.e3fx.app.format.EncodedText;
-import java.nio.charset.Charset;
 import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
-import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.app.ui.value.ValuePane;
 import io.e3fx.client.Bytes;
@@ -18,6 +16,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.ValueEdit;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -65,6 +64,8 @@ public final class PreviewValue extends VBox implements AutoCloseable {
     private Optional<ComparedSides> sides = Optional.empty();
     private String comparedKey = "";
     private boolean prefersValue;
+    private boolean isReversed;
+    private Runnable drawDiff = () -> {};
 
     /** Creates the view without a row. */
     public PreviewValue(EditedValues edits, PageContext context) {
@@ -93,8 +94,10 @@ public final class PreviewValue extends VBox implements AutoCloseable {
     }
 
     /** Names the sides of a comparison in the titles, instead of a current and a new value. */
-    void nameSides(ComparedSides both) {
+    void nameSides(ComparedSides both, boolean startsThere) {
         sides = Optional.of(both);
+        isReversed = startsThere;
+        drawDiff.run();
     }
 
     /** Sets the name that the next key has in the titles of a comparison. */
@@ -161,10 +164,11 @@ public final class PreviewValue extends VBox implements AutoCloseable {
 
     private void compare(TreePath key, Optional<KeyEntry> before, Bytes after) {
         Bytes old = before.flatMap(KeyEntry::value).orElse(Bytes.EMPTY);
-        comparison.show(
-                title("diff", "differences.compare", key),
-                new ChangeSummaries.Values(old, after)
-                        .decrypted(key.key(), context.choices().encryption()));
+        drawDiff = () -> comparison.show(
+                sides.map(both -> both.inOrder(isReversed).text("diff", comparedKey, context.texts()))
+                        .orElseGet(() -> context.texts().get("differences.compare", key)),
+                context.decrypted(key.key(), isReversed ? after : old, isReversed ? old : after));
+        drawDiff.run();
         showParts(true, false);
     }
 
@@ -252,7 +256,10 @@ public final class PreviewValue extends VBox implements AutoCloseable {
             TreePath key = TreePath.of(edit.planned().target().bytes(), separator);
             Charset charset = editor.selectedCharset(key);
             Optional<ValueWarning> warning = ValueWarning.of(
-                    key, context.choices().format(key), EncodedText.toUtf8(source, charset), EncodedText.toUtf8(edit.value(), charset));
+                    key,
+                    context.choices().format(key),
+                    EncodedText.toUtf8(source, charset),
+                    EncodedText.toUtf8(edit.value(), charset));
             switch (warning.orElse(null)) {
                 case ValueWarning.Broken broken ->
                     warnings.add(ui.text("broken", key, context.texts().get("format." + broken.format())));

@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.operations;
 
 import io.e3fx.app.format.ValueWarning;
+import io.e3fx.app.keys.editor.DraftConflicts;
 import io.e3fx.app.keys.editor.DraftTransaction;
 import io.e3fx.app.keys.editor.DraftTransaction.Preview;
 import io.e3fx.app.keys.editor.DraftTransaction.Result;
@@ -74,8 +75,12 @@ public final class SaveAllDialog extends RequestDialog {
         var source =
                 new ChangeSummaries.Source<>(table::visibleRows, Preview::key, SaveAllDialog::valuesOf, table::redraw);
         summaries = new ChangeSummaries<>(source, Duration.ZERO, background, ui.texts());
-        table.keyColumn("key", 300, draft -> draft.key().toString())
-                .column("change", 320, draft -> summaries.of(draft).orElse(""));
+        DraftConflicts conflicts =
+                new DraftConflicts(page.cluster().editor(), page.cluster().access(), background);
+        table.keyColumn("key", 300, draft -> draft.key().toString()).column("change", 320, draft -> {
+            String mark = conflicts.mark(draft.key(), ui.texts());
+            return mark.isEmpty() ? summaries.of(draft).orElse("") : mark;
+        });
         ComparisonView comparison = new ComparisonView(background, ui.texts()).in(this);
         comparison.omitSummary();
         scope().watch(
@@ -90,6 +95,8 @@ public final class SaveAllDialog extends RequestDialog {
         denyWhen(page.availability().denial(Availability.Need.PUT));
         action().setDisable(true);
         scope().add(transaction.preview(this::showDrafts));
+        scope().add(conflicts.subscribe(this::showConflicts));
+        conflicts.refresh();
         onClosed(() -> {
             isClosed = true;
             summaries.close();
@@ -108,6 +115,14 @@ public final class SaveAllDialog extends RequestDialog {
         }
         action().setDisable(false);
         transaction.check().ifPresent(this::showFailure);
+    }
+
+    /** A disabled action has no drafts yet, is being sent, or has said why it cannot be. */
+    private void showConflicts() {
+        table.redraw();
+        if (!action().isDisabled()) {
+            transaction.check().ifPresent(this::showFailure);
+        }
     }
 
     private String describe(TreePath key, ValueWarning found) {

@@ -134,7 +134,7 @@ class ReplacementTest {
         assertThat(doubts(words(json, "{\"on\":false"), json)).isEqualTo("Broken");
         assertThat(doubts(expression("\\{.*", "{\"on\":flase}"), json)).isEqualTo("Broken");
         assertThat(doubts(words(json, "{\"on\":false,\"by\":[1]}"), json)).isEmpty();
-        assertThat(doubts(words(json, "off"), json)).isEmpty();
+        assertThat(doubts(words(json, "off"), json)).isEqualTo("Broken");
     }
 
     @Test

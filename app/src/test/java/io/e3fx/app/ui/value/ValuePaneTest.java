@@ -44,6 +44,7 @@ class ValuePaneTest {
 
     private void show(FxRobot robot, String value, boolean isEditable) {
         robot.interact(() -> {
+            pane.setBase(Bytes.of(value));
             pane.show(TreePath.of("/key"), Bytes.of(value));
             pane.setEditable(isEditable);
             pane.focus();

@@ -100,14 +100,14 @@ class ArchitectureTest {
             session.members: session.connection
             session.requests:
             session.v2:
-            shell: cluster.health cluster.members connect connect.snapshot copyas diagnostics keys.editor keys.search \
-                keys.tree local page paste session.. shell.settings shell.workspace ssh ui v2
+            shell: cluster.health cluster.maintenance cluster.members connect connect.snapshot copyas diagnostics \
+                keys.editor keys.search keys.tree local page paste session.. shell.settings shell.workspace ssh ui v2
             shell.settings: connect keys.browser keys.tabs keys.tree session.. ui
             shell.workspace: cluster.auth cluster.health cluster.leases cluster.maintenance cluster.members \
                 cluster.timeline cluster.usage connect.snapshot console keys.browser keys.editor keys.events \
                 keys.history keys.importexport keys.operations keys.search keys.tabs keys.tree keys.changes local \
                 cluster.activity local.experiments local.logs cluster.clients page session.. shell.settings ssh ui \
-                ui.diff ui.text ui.value
+                ui.diff ui.text ui.value format
             ssh:
             ui: session.changes session.connection
             ui.diff: format ui ui.text

@@ -49,6 +49,9 @@ public final class LocalRow extends VBox implements AutoCloseable {
 
         void configure(LocalViewModel cluster);
 
+        /** Opens the cluster's tab, and asks there whether to reclaim its space. */
+        void reclaimSpace(LocalViewModel cluster);
+
         /** Offers free ports, and restarts the cluster on them. */
         void move(LocalViewModel cluster);
 
@@ -77,6 +80,7 @@ public final class LocalRow extends VBox implements AutoCloseable {
     private final MenuItem terminal;
     private final MenuItem startAll;
     private final MenuItem settings;
+    private final MenuItem reclaim;
     private final MenuItem reset;
     private final MenuItem delete;
     private final Subscriptions subscriptions = new Subscriptions();
@@ -121,13 +125,14 @@ public final class LocalRow extends VBox implements AutoCloseable {
         terminal = item("terminal", "menu.terminal", actions::showTerminalCommands);
         startAll = item("start-all", "local.startAll", actions::start);
         settings = item("settings", "localClusters.settings", actions::configure);
+        reclaim = item("reclaim", "menu.reclaimSpace", actions::reclaimSpace);
         reset = item("reset", "localClusters.reset", actions::reset);
         delete = item("delete", "localClusters.delete", actions::delete);
         KeepRunningItem keepRunning = new KeepRunningItem(model, texts);
         keepRunning.setId(id("keep"));
         row.menu().setId(id("menu"));
         row.menu().getItems().addAll(terminal, new SeparatorMenuItem(), startAll, keepRunning, settings);
-        row.menu().getItems().addAll(new SeparatorMenuItem(), reset, delete);
+        row.menu().getItems().addAll(new SeparatorMenuItem(), reclaim, reset, delete);
 
         invitation = Nodes.head(
                 Icon.CLUSTER,
@@ -218,6 +223,7 @@ public final class LocalRow extends VBox implements AutoCloseable {
         // The port of a stopped cluster may belong to another server.
         terminal.setDisable(now.runningEndpoint().isEmpty() || now.connection().isEmpty());
         startAll.setDisable(!isUsable(open) || now.is(ClusterSummary.Condition.RUNNING));
+        reclaim.setDisable(terminal.isDisable() || model.isStarting());
         reset.setDisable(!model.canReset());
         settings.setDisable(!(now instanceof LocalState.Present));
         delete.setDisable(!now.exists() || !model.isStopped());

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.cluster.maintenance.MaintenanceTool;
 import io.e3fx.app.copyas.QuickStartCommands;
 import io.e3fx.app.copyas.RequestText;
 import io.e3fx.app.local.ClusterRequest;
@@ -118,6 +119,11 @@ final class LocalCommands implements LocalRow.Actions {
         } else {
             tabs.show(cluster);
         }
+    }
+
+    @Override
+    public void reclaimSpace(LocalViewModel cluster) {
+        cluster.state().obstacle().ifPresentOrElse(host::warn, () -> tabs.run(cluster, MaintenanceTool.RECLAIM));
     }
 
     /** Opens the tab of a cluster that was running when the app started. */

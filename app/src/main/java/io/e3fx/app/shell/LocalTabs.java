@@ -2,6 +2,7 @@ package io.e3fx.app.shell;
 
 import io.e3fx.app.local.LocalState;
 import io.e3fx.app.local.LocalViewModel;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.page.WindowHost;
@@ -16,6 +17,7 @@ import io.e3fx.app.shell.workspace.ClusterPages;
 import io.e3fx.app.shell.workspace.ClusterViewModel;
 import io.e3fx.app.shell.workspace.Workspace;
 import io.e3fx.app.ui.Dialogs;
+import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.WriteGate;
 import io.e3fx.client.ApiVersion;
@@ -27,18 +29,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.util.Subscription;
 
 /**
  * Manages the tabs of local clusters. A tab shows the progress or failure of a start, and its pages appear when the
  * cluster is ready. From then on, it follows its cluster. Confined to the FX thread.
  */
 final class LocalTabs implements AutoCloseable {
+
+    /** How long a new tab may take to poll its members. */
+    private static final Duration MAX_COMMAND_WAIT = Duration.ofSeconds(5);
 
     /** How long the first keys have the CPU to themselves, before the requests that can wait are sent. */
     private static final Duration FIRST_PAINT = Duration.ofMillis(300);
@@ -148,6 +155,31 @@ final class LocalTabs implements AutoCloseable {
             }
         };
         access(cluster).ifPresent(access -> searchApi(access, found));
+    }
+
+    /** Shows the cluster's v3 page, and runs a command there as soon as it is enabled, or else says why it is not. */
+    void run(LocalViewModel cluster, AppCommand command) {
+        select(cluster, ApiVersion.V3);
+        tabs.mainOf(cluster).ifPresent(pages -> {
+            pages.show(ApiVersion.V3);
+            Workspace page = pages.shown();
+            AtomicBoolean isPending = new AtomicBoolean(true);
+            Runnable runOnce = () -> {
+                if (isPending.getAndSet(false) && isSelected(cluster) && !Dialogs.isAnyOpen(host.window())) {
+                    page.run(command);
+                }
+            };
+            FxMailbox mailbox = context.background().mailbox();
+            Subscription waiting = page.commands().enabledProperty(command).subscribe(isEnabled -> {
+                if (isEnabled) {
+                    mailbox.post(runOnce);
+                }
+            });
+            mailbox.postAfter(MAX_COMMAND_WAIT, () -> {
+                waiting.unsubscribe();
+                runOnce.run();
+            });
+        });
     }
 
     private void select(LocalViewModel cluster, ApiVersion api) {

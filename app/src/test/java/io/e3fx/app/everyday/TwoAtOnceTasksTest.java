@@ -136,9 +136,10 @@ class TwoAtOnceTasksTest extends EditorWindow {
         driver.expect("the warning", () -> driver.shows("The draft of /db/host is not valid JSON."));
         driver.press(KeyCode.ENTER);
         put("/db/password", "theirs");
-        driver.click("Save anyway");
 
         driver.expect("the reason", () -> driver.showsPartly("Nothing was saved. /db/password has changed"));
+        assertThat(driver.shows("Save anyway")).isTrue();
+        assertThat(driver.isUsable("#dialog-action")).isFalse();
         assertThat(get("/db/host")).isEqualTo("{}");
         assertThat(driver.workspace().editor().draftKeys()).hasSize(2);
     }

@@ -50,6 +50,20 @@ class LocalControlsTest extends KitWindow {
     }
 
     @Test
+    void homeOffersToReclaimSpace() {
+        startCluster();
+        while (driver.hasWorkspace()) {
+            driver.choose(AppCommand.CLOSE_TAB);
+        }
+
+        driver.click("#menu-local");
+        driver.click("Reclaim space\u2026");
+
+        driver.advance(Duration.ofSeconds(1));
+        driver.expect("the question", () -> driver.shows("Discard history and reclaim"));
+    }
+
+    @Test
     void productionMarkOutlivesTheTab() {
         startCluster();
         driver.choose(AppCommand.PRODUCTION);

@@ -288,6 +288,9 @@ class LocalRowTest implements LocalRow.Actions {
     public void showTerminalCommands(LocalViewModel cluster) {}
 
     @Override
+    public void reclaimSpace(LocalViewModel cluster) {}
+
+    @Override
     public void showSharedAddress(LocalViewModel cluster) {}
 
     @Override

@@ -160,8 +160,14 @@ public final class MaintenanceTool {
         defragment.setId("defragment-" + member.name());
         defragment.setDisable(!view.enabled(Action.DEFRAGMENT).getValue()
                 || !includes(model.members().ready(), member));
+        if (isLeader(member)) {
+            MenuItem transfer = Nodes.menuItem(ui.text("MOVE_LEADER"), () -> confirm(Action.MOVE_LEADER));
+            transfer.setId("transfer-leadership-" + member.name());
+            transfer.setDisable(!view.enabled(Action.MOVE_LEADER).getValue());
+            return List.of(new SeparatorMenuItem(), defragment, transfer);
+        }
         // A local member has its own Make leader command, which also works in the v2 keyspace.
-        if (members.actions().isLocal() || isLeader(member)) {
+        if (members.actions().isLocal()) {
             return List.of(new SeparatorMenuItem(), defragment);
         }
         MenuItem lead = Nodes.menuItem(ui.text("makeLeader"), () -> confirm(Action.MOVE_LEADER, Optional.of(member)));

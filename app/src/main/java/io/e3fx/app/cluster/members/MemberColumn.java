@@ -18,14 +18,14 @@ import javafx.scene.control.ProgressBar;
 enum MemberColumn {
     NAME("name", 0, Look.PATH),
     ROLE("role", 0, Look.CHIP),
-    TERM("term", 5, Look.TEXT),
+    TERM("term", 6, Look.TEXT),
     RAFT_INDEX("raftIndex", 1, Look.TEXT),
-    ETCD_INDEX("etcdIndex", 6, Look.TEXT),
+    ETCD_INDEX("etcdIndex", 7, Look.TEXT),
     LAG("lag", 2, Look.TEXT),
     DATABASE("bytes", 4, Look.METER),
     ADDRESS("address", 3, Look.PATH),
-    VERSION("version", 7, Look.TEXT),
-    ID("id", 8, Look.TEXT);
+    VERSION("version", 8, Look.TEXT),
+    ID("id", 5, Look.TEXT);
 
     private enum Look {
         TEXT,

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -54,8 +55,8 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
 
     private Consumer<TreePath> opener = _ -> {};
 
-    /** Whether the last single click expanded a directory, which the second half of a double click must not undo. */
-    private boolean hasClickExpanded;
+    /** What was selected before the latest press, which itself selects its row. */
+    private List<TreePath> selectedBeforePress = List.of();
 
     public KeyTreeView(KeyTreeViewModel model, Texts texts, Scheduler clock) {
         this.model = model;
@@ -65,6 +66,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         list = new LinesPane(() -> new KeyCell(model, texts, clock, flags, this::focus, this::activate));
         list.setId("key-tree");
         list.setAccessibleText(texts.get("tree.accessible"));
+        list.addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> selectedBeforePress = List.copyOf(model.selectedKeys()));
         RowClicks.install(list, event -> list.cellAt(event).flatMap(cell -> cell.lineAt(event)), this::clicked);
         TreeKeyBindings bindings = new TreeKeyBindings(model, list::visibleLineCount, this::activate);
         list.addEventFilter(KeyEvent.KEY_PRESSED, bindings::pressed);
@@ -132,17 +134,19 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         model.selection().selectLine(id, SelectMode.ONLY);
         if (!line.isNode()) {
             activate(line);
-        } else if (click.getClickCount() == 1) {
-            hasClickExpanded = line.state() == TreeLine.State.CLOSED;
-            if (hasClickExpanded) {
-                model.expand(line.key());
+        } else if (line.state() == TreeLine.State.LEAF) {
+            if (click.getClickCount() == 2) {
+                activate(line);
             }
-        } else if (click.getClickCount() == 2 && !hasClickExpanded) {
-            activate(line);
+        } else if (!model.isOpen(line.key())) {
+            // The second half of a double click reopens what the first has closed.
+            model.expand(line.key());
+        } else if (click.getClickCount() == 1 && selectedBeforePress.equals(List.of(line.key())) && index > 0) {
+            model.close(line.key());
         }
     }
 
-    /** Handles Enter or a double click: opens a key, expands or collapses a directory, or retries a load. */
+    /** Handles Enter or the arrow: opens a key, expands or collapses a directory, or retries a load. */
     private void activate(TreeLine line) {
         if (!line.isNode()) {
             model.loader().retry(line.row());

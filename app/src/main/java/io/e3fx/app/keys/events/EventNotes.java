@@ -15,7 +15,10 @@ record EventNotes(Page page) {
 
     String title(State state) {
         if (state.filter() instanceof EventFilter.Revision(long number)) {
-            return page.text("events.place.revision", number);
+            boolean hasNames = !state.events().isEmpty()
+                    && state.events().getLast().event().revision() != number;
+            String revision = page.text("events.place.revision", number);
+            return hasNames ? page.text("events.place.withNames", revision, Long.toString(number)) : revision;
         }
         String key = state.watch().scope() == Watch.Scope.KEY ? "events.place.key" : "events.place.directory";
         return page.text(key, state.watch().key().toString());

@@ -12,6 +12,7 @@ import io.e3fx.client.tree.Watch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The events that match one filter. They have their own buffer and their own history reads, so that other keys' events
@@ -25,6 +26,10 @@ final class FilteredEvents {
     private final EventFilter filter;
     private final Watch watch;
     private final EventRing matches;
+
+    /** The events of other revisions whose key has the number in its name. They must not push out the revision's own. */
+    private final EventRing named;
+
     private final Latest reading;
     private final Runnable updated;
     private Optional<Past> past = Optional.empty();
@@ -36,6 +41,7 @@ final class FilteredEvents {
         this.watch = watch;
         this.updated = updated;
         matches = new EventRing(watch);
+        named = new EventRing(watch);
         reading = new Latest(background);
     }
 
@@ -44,20 +50,27 @@ final class FilteredEvents {
     }
 
     boolean add(ObservedEvent seen) {
-        return filter.matches(seen.event()) && matches.add(seen);
+        if (filter.matches(seen.event())) {
+            return matches.add(seen);
+        }
+        return filter instanceof EventFilter.Revision(long number)
+                && new EventFilter.Path(Long.toString(number)).matches(seen.event())
+                && named.add(seen);
     }
 
     void addAll(EventRing known) {
         known.newestFirst().reversed().forEach(this::add);
     }
 
+    /** The matches, newest first. For a number, the events of that revision precede those of the names that contain it. */
     List<ObservedEvent> newestFirst() {
-        return matches.newestFirst();
+        return Stream.concat(matches.newestFirst().stream(), named.newestFirst().stream())
+                .toList();
     }
 
     /** Whether there are more matches than the list holds. */
     boolean isTruncated() {
-        return isCut || matches.isTruncated();
+        return isCut || matches.isTruncated() || named.isTruncated();
     }
 
     /** The outcome of this filter's own read; empty if it has only filtered the events that were known. */

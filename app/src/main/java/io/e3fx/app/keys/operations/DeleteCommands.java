@@ -37,6 +37,10 @@ public final class DeleteCommands {
     /** Asks whether to delete the selected keys. */
     public void ask(SelectedKeys selection) {
         List<TreePath> paths = OperationCommands.withoutRoot(selection.paths());
+        if (paths.isEmpty() && !selection.paths().isEmpty()) {
+            page.host().warn(page.text("delete.root"));
+            return;
+        }
         ShownRevisions shown = ShownRevisions.of(selection.modRevisions());
         Optional<KeyNode> loaded = cluster.editor()
                 .stateProperty()

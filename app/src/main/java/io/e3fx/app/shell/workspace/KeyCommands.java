@@ -68,9 +68,26 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
                 .on(AppCommand.SAVE_VALUE, () -> page.withSelectedNode(this::saveValue))
                 .on(AppCommand.REFRESH, this::refresh)
                 .on(AppCommand.LOAD_SAMPLES, this::loadSamples);
+        table.denyWhen(
+                AppCommand.DELETE,
+                page.scope()
+                        .computed(
+                                this::whyRootStays,
+                                cluster.keys().selectionProperty(),
+                                cluster.keys().selectedProperty()));
         if (hasDirectories()) {
             table.on(AppCommand.NEW_DIRECTORY, () -> newDirectory(cluster.selectedDirectory()));
         }
+    }
+
+    private Optional<String> whyRootStays() {
+        boolean isOnlyRoot = cluster.keys().selection().count() <= 1
+                && cluster.keys()
+                        .selectedProperty()
+                        .get()
+                        .filter(TreePath::isRoot)
+                        .isPresent();
+        return isOnlyRoot ? Optional.of(page.text("delete.root")) : Optional.empty();
     }
 
     void travel(Link.TimeTravel link) {

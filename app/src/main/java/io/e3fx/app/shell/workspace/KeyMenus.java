@@ -52,14 +52,19 @@ record KeyMenus(ShownCluster cluster, MenuItems factory, Actions actions, Texts 
         return List.of(
                 items(AppCommand.OPEN_IN_TAB),
                 List.of(item(AppCommand.COPY_VALUE), item(AppCommand.COPY_PATH), copyAs, item(AppCommand.SAVE_VALUE)),
-                clipboard(List.of()),
+                clipboard(List.of(actions.copy())),
                 join(List.of(transfers(), List.of(item(AppCommand.TTL), history(), more))),
                 delete());
     }
 
     private List<List<MenuItem>> ofDirectory() {
+        actions.copy().setText(texts.get("tree.menu.copyForPaste"));
+        actions.copy().setGraphic(null);
         Menu copyAs = copyAs(
                 List.of(copyPaths("tree.menu.copyPath"), copyNames("tree.menu.copyName")), items(Menus.ONE_PATH));
+        copyAs.getItems().add(1, actions.copy());
+        MenuItem watch = item(EventsTool.OPEN);
+        watch.setText(texts.get("tree.menu.watch"));
         MenuItem importHere = item(AppCommand.IMPORT);
         importHere.setOnAction(_ -> actions.importIntoSelection().run());
         Menu more = menu(
@@ -73,7 +78,7 @@ record KeyMenus(ShownCluster cluster, MenuItems factory, Actions actions, Texts 
                                 onDirectory("tree.menu.openAll", cluster.keys()::openLoaded),
                                 onDirectory("tree.menu.closeAll", cluster.keys()::closeAll))));
         return List.of(
-                List.of(create(), item(SearchTool.BELOW), item(AppCommand.SHOW_ONLY)),
+                List.of(create(), item(SearchTool.BELOW), item(AppCommand.SHOW_ONLY), watch),
                 clipboard(List.of(copyAs)),
                 transfers(),
                 List.of(item(AppCommand.COMPARE_WITH), item(AppCommand.EXPORT), importHere),
@@ -87,7 +92,7 @@ record KeyMenus(ShownCluster cluster, MenuItems factory, Actions actions, Texts 
                 List.of(
                         Nodes.menuItem(texts.get("tree.menu.open"), actions.openClicked()),
                         item(AppCommand.COMPARE_SELECTED)),
-                clipboard(List.of(copyAs)),
+                clipboard(List.of(actions.copy(), copyAs)),
                 join(List.of(transfers(), List.of(item(AppCommand.TTL), item(AppCommand.EXPORT), history()))),
                 delete());
     }
@@ -100,10 +105,10 @@ record KeyMenus(ShownCluster cluster, MenuItems factory, Actions actions, Texts 
                 "tree.menu.new", List.of(items(AppCommand.NEW_KEY, AppCommand.NEW_DIRECTORY, AppCommand.NEW_IN_ORDER)));
     }
 
-    private List<MenuItem> clipboard(List<MenuItem> afterCopy) {
+    private List<MenuItem> clipboard(List<MenuItem> copies) {
         actions.cut().setVisible(!isSnapshot());
         actions.paste().setVisible(!isSnapshot());
-        return join(List.of(List.of(actions.cut(), actions.copy()), afterCopy, List.of(actions.paste())));
+        return join(List.of(List.of(actions.cut()), copies, List.of(actions.paste())));
     }
 
     private Menu copyAs(List<MenuItem> names, List<MenuItem> commands) {

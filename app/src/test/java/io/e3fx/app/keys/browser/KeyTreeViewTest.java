@@ -72,7 +72,7 @@ class KeyTreeViewTest {
     }
 
     @Test
-    void clickExpandsADirectoryWithItsOnlyChildAndNeverCollapsesIt(FxRobot robot) {
+    void clickExpandsADirectoryWithItsOnlyChildAndLeavesAnOpenOneOpen(FxRobot robot) {
         showDirectories(robot);
 
         robot.clickOn("/a");
@@ -85,14 +85,20 @@ class KeyTreeViewTest {
     }
 
     @Test
-    void doubleClickExpandsAClosedDirectoryAndCollapsesAnOpenOne(FxRobot robot) {
+    void clickClosesTheSelectedDirectoryAndADoubleClickDoesNot(FxRobot robot) {
         showDirectories(robot);
 
         robot.doubleClickOn("/z");
         assertThat(lines()).containsExactly("/", "/a", "/z", "/z/k");
 
         robot.doubleClickOn("/z");
-        assertThat(lines()).containsExactly("/", "/a", "/z");
+        assertThat(lines()).containsExactly("/", "/a", "/z", "/z/k");
+
+        robot.clickOn("k").clickOn("/z");
+        assertThat(lines()).containsExactly("/", "/a", "/z", "/z/k");
+
+        robot.clickOn("/z");
+        assertThat(lines()).contains("/z").doesNotContain("/z/k");
     }
 
     @Test

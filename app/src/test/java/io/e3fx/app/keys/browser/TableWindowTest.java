@@ -227,10 +227,7 @@ class TableWindowTest extends EditorWindow {
         put("/k", "1");
         connect();
         driver.reveal("/");
-        assertThat(treeMenu())
-                .filteredOn(item -> !item.isDisable())
-                .extracting(MenuItem::getText)
-                .doesNotContain("Copy");
+        assertThat(treeMenu()).anyMatch(item -> "Keys, to paste elsewhere".equals(item.getText()) && item.isDisable());
         assertThat(treeMenu()).extracting(MenuItem::getText).contains("Copy to\u2026");
 
         driver.reveal("/k");

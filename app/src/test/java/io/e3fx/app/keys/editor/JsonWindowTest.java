@@ -119,6 +119,7 @@ class JsonWindowTest extends EditorWindow {
         driver.openDetails();
         driver.expect("Recent history", () -> showsIn("#recent-versions", summary));
         driver.click(".recent-version");
+        driver.click("What it changed");
         driver.expect("History", () -> driver.shows("Revision 3: " + summary) && showsIn(".comparison", summary));
         driver.click("#dialog-cancel");
         driver.open("events");

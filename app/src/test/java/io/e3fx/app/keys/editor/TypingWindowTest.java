@@ -112,7 +112,7 @@ class TypingWindowTest extends EditorWindow {
         }
         run(AppCommand.FOCUS_TREE);
         send(pressed("Shortcut+Z"));
-        assertThat(driver.robot().lookup(".dialog-path").queryAllAs(Label.class))
+        assertThat(driver.robot().lookup(".comparison-title").queryAllAs(Label.class))
                 .extracting(Label::getText)
                 .contains("/app/key");
         assertThat(cluster.revision()).isEqualTo(revision);

@@ -31,8 +31,8 @@ class EventFilterWindowTest extends KitWindow {
         driver.open("events");
 
         filter("57");
-        assertThat(rows()).containsExactly("57 CHANGED /shop/limit");
-        assertThat(driver.shows("Events at revision 57")).isTrue();
+        assertThat(rows()).containsExactly("57 CHANGED /shop/limit", "58 CREATED /other/57");
+        assertThat(driver.shows("Events at revision 57, then names with 57")).isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         openMenu("Changed");
         driver.robot().clickOn(TRAVEL);

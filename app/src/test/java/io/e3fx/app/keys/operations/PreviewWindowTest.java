@@ -110,18 +110,18 @@ class PreviewWindowTest extends KitWindow {
         driver.press(KeyCode.ENTER);
         driver.expect("the confirmation", () -> driver.showsPartly("copied"));
         assertThat(clipboard()).endsWith("""
-                --- %1$s /pay
-                +++ before.json
+                --- before.json
+                +++ %1$s /pay
 
                 Only in before.json: /pay/legacy
-                + true
+                - true
 
                 Different: /pay/version
-                - 4.12
-                + 4.11
+                - 4.11
+                + 4.12
 
                 Only in %1$s: /pay/wallet
-                - on
+                + on
 
                 1 identical
                 """.formatted(name));

@@ -187,6 +187,7 @@ final class ReadFeatures {
         Path file = cell.file("export." + format.extension());
         try (var model = new ExportViewModel(cell.session().keys(), TreePath.SLASH, background)) {
             model.formatProperty().set(format);
+            model.includesLeasedProperty().set(true);
             model.read(selection);
             drain(work);
             var ready = require(

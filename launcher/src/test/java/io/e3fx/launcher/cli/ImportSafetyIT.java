@@ -47,9 +47,13 @@ class ImportSafetyIT {
         for (String format : List.of("nested-json", "flat-json", "etcdctl", "yaml", "env", "properties", "csv")) {
             String file = folder.resolve("keys." + (format.matches(".*json|etcdctl") ? "json" : format))
                     .toString();
-            succeed("export", file, "--prefix=/app", "--format=" + format, "--yes");
+            succeed("export", file, "--prefix=/app", "--format=" + format, "--include-leased", "--yes");
             assertThat(succeed("import", file, "--prefix=/app")).as(format).contains("no changes; 1 unchanged");
         }
+
+        CommandRun empty = run("export", "-", "--prefix=/app");
+        empty.assertStatus(1);
+        assertThat(empty.err()).contains("1 key with a lease", "nothing was exported", "--include-leased");
 
         succeed("import", file("edited.env", "leader=pg2"), "--prefix=/app", "--yes");
         assertThat(succeed("etcdctl", "lease", "timetolive", lease, "--keys")).contains("/app/leader");

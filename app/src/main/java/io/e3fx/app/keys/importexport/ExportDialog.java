@@ -21,6 +21,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.FileLimits;
 import io.e3fx.keyspace.formats.KeyNames;
+import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.formats.UserFiles;
 import io.e3fx.keyspace.kubernetes.ExportReport;
@@ -47,6 +48,7 @@ final class ExportDialog extends RequestDialog {
     private final ComboBox<FileFormat> format;
     private final ComboBox<KeyNames> names;
     private final CheckBox lists;
+    private final CheckBox leased;
     private final ObjectOptions objects;
     private final PathField destination;
     private final Label summary = Nodes.label("", "dialog-sentence");
@@ -70,9 +72,12 @@ final class ExportDialog extends RequestDialog {
         Node namesField = field(texts.get("export.names"), names);
         lists = ui.checkBox("lists", true);
         lists.selectedProperty().bindBidirectional(model.writesListsProperty());
+        leased = ui.checkBox("leased", false);
+        leased.selectedProperty().bindBidirectional(model.includesLeasedProperty());
         objects = new ObjectOptions(model, context.values(), scope());
         format.valueProperty().subscribe(selected -> {
             Nodes.show(lists, selected.supportsLists() && !lists.isSelected());
+            Nodes.show(leased, false);
             Nodes.show(namesField, selected.offersFullNames());
             Nodes.show(objects, selected == FileFormat.KUBERNETES);
             preview.setWrapText(selected == FileFormat.KUBERNETES);
@@ -94,6 +99,7 @@ final class ExportDialog extends RequestDialog {
                 objects,
                 Nodes.row("connect-row", ui.id("summary", summary), Nodes.spacer(), lists),
                 losses,
+                leased,
                 ui.field("beginning", preview, "code-input"));
         ui.id("copy", addButton(ui.text("copy"), this::copy)).disableProperty().bind(action().disableProperty());
         onClosed(model::close);
@@ -221,7 +227,7 @@ final class ExportDialog extends RequestDialog {
 
     private void show(State state) {
         action().setDisable(true);
-        List.of(format, names, lists, destination, objects)
+        List.of(format, names, lists, leased, destination, objects)
                 .forEach(input -> input.setDisable(state instanceof State.Writing));
         switch (state) {
             case State.Reading(int count, long total) -> {
@@ -241,6 +247,8 @@ final class ExportDialog extends RequestDialog {
                     Nodes.show(lists, true);
                 }
                 losses.show(ready.losses());
+                Loss lostLease = leased.isSelected() ? Loss.TTL : Loss.LEASED;
+                Nodes.show(leased, ready.losses().count(lostLease) > 0);
                 preview.setText(ready.preview());
                 if (ready.keyCount() > 0) {
                     showError("");

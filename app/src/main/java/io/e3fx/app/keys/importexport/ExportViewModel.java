@@ -14,6 +14,7 @@ import io.e3fx.keyspace.formats.ExportLists;
 import io.e3fx.keyspace.formats.ExportSource;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.KeyNames;
+import io.e3fx.keyspace.formats.LeasedKeys;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.formats.SelectedKeys;
 import io.e3fx.keyspace.kubernetes.EncryptionKeys;
@@ -97,6 +98,7 @@ public final class ExportViewModel implements AutoCloseable {
     private final ObjectProperty<FileFormat> format = new SimpleObjectProperty<>(FileFormat.NESTED_JSON);
     private final ObjectProperty<KeyNames> names = new SimpleObjectProperty<>(KeyNames.FULL);
     private final BooleanProperty writesLists = new SimpleBooleanProperty(true);
+    private final BooleanProperty includesLeased = new SimpleBooleanProperty();
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Reading(0, 0));
     private Optional<ExportSource> source = Optional.empty();
     private Optional<Export> export = Optional.empty();
@@ -114,6 +116,7 @@ public final class ExportViewModel implements AutoCloseable {
         this.work = new Latest(background);
         names.subscribe((_, _) -> prepareExport());
         writesLists.subscribe((_, _) -> prepareExport());
+        includesLeased.subscribe((_, _) -> prepareExport());
         format.subscribe((_, now) -> {
             if (!export.map(Export::format).equals(Optional.of(now))) {
                 isFormatSelected = true;
@@ -141,6 +144,11 @@ public final class ExportViewModel implements AutoCloseable {
     /** Whether numbered keys become lists, in the formats that have them. */
     public BooleanProperty writesListsProperty() {
         return writesLists;
+    }
+
+    /** Whether keys are exported although they lose their leases or TTLs. */
+    public BooleanProperty includesLeasedProperty() {
+        return includesLeased;
     }
 
     public ReadOnlyObjectProperty<State> stateProperty() {
@@ -216,8 +224,7 @@ public final class ExportViewModel implements AutoCloseable {
     private void read(boolean withTtls) {
         close();
         state.set(new State.Reading(0, 0));
-        ExportSource into =
-                new ExportSource(selected, separator, keys.revisions().isPresent());
+        ExportSource into = new ExportSource(selected, separator);
         source = Optional.of(into);
         run(Duration.ZERO, () -> {
             OptionalLong at = into.read(keys, withTtls, (count, total) -> post(new State.Reading(count, total)));
@@ -238,10 +245,12 @@ public final class ExportViewModel implements AutoCloseable {
         dropExport();
         state.set(new State.Preparing());
         KeyNames keyNames = names.get();
+        LeasedKeys leased = includesLeased.get() ? LeasedKeys.INCLUDE : LeasedKeys.SKIP;
         boolean withLists = writesLists.get();
         run(Duration.ZERO, () -> {
-            Export adapted = wanted.map(one -> ExportAdapter.adapt(all, one, keyNames, separator))
-                    .orElseGet(() -> ExportAdapter.adaptKeepingAllKeys(all, keyNames, separator, FileFormat.CSV));
+            Export adapted = wanted.map(one -> ExportAdapter.adapt(all, one, keyNames, leased, separator))
+                    .orElseGet(
+                            () -> ExportAdapter.adaptKeepingAllKeys(all, keyNames, leased, separator, FileFormat.CSV));
             Export prepared = withLists ? ExportLists.apply(adapted) : adapted;
             String preview = prepared.preview();
             return () -> {

@@ -24,6 +24,7 @@ import io.e3fx.keyspace.formats.FileTraits;
 import io.e3fx.keyspace.formats.ImportSource;
 import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.LeasedKeys;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.formats.Readings;
@@ -57,6 +58,7 @@ final class FileSide implements ComparisonSide {
 
     private final PathField pathField;
     private final CheckBox setsTtls;
+    private final CheckBox includesLeased;
     private final ReadOptionsField options;
     private final SourceChoice source;
     private final KeyNaming naming;
@@ -102,6 +104,7 @@ final class FileSide implements ComparisonSide {
         Window owner = page.host().window();
         relativeNames = RequestDialog.message(texts.get("import.relative", String.valueOf(naming.separator())));
         setsTtls = ui.checkBox("ttls", false);
+        includesLeased = ui.checkBox("leased", false);
         source = new SourceChoice(ui);
         pathField = new PathField("import-file", texts);
         options = new ReadOptionsField(pathField, texts);
@@ -171,6 +174,8 @@ final class FileSide implements ComparisonSide {
         source.reset();
         setsTtls.setSelected(false);
         Nodes.show(setsTtls, false);
+        includesLeased.setSelected(false);
+        Nodes.show(includesLeased, false);
     }
 
     @Override
@@ -182,7 +187,15 @@ final class FileSide implements ComparisonSide {
 
     @Override
     public List<Node> options() {
-        return List.of(useSelected, pastedNote, format.list(), relativeNames, source.node(), options, setsTtls);
+        return List.of(
+                useSelected,
+                pastedNote,
+                format.list(),
+                relativeNames,
+                source.node(),
+                options,
+                includesLeased,
+                setsTtls);
     }
 
     @Override
@@ -202,6 +215,9 @@ final class FileSide implements ComparisonSide {
         source.show(traits.source());
         options.offer(traits.hasLists(), differences.losses().count(Loss.MERGED) > 0);
         Nodes.show(setsTtls, setsTtls.isSelected() || differences.plan().dependsOnTtlOption());
+        Nodes.show(
+                includesLeased,
+                includesLeased.isSelected() || differences.losses().count(Loss.LEASED) > 0);
         boolean expectsSeparators =
                 !naming.hasTextPaths() && !destination(TreePath.ROOT).isEmpty();
         Nodes.show(relativeNames, traits.lacksLeadingSeparators() && expectsSeparators);
@@ -246,6 +262,7 @@ final class FileSide implements ComparisonSide {
     public Optional<PreviewDialog.Source> source(TreePlanner planner, String directory, Scope scope) {
         Plan.Kind kind = setsTtls.isSelected() ? Plan.Kind.FROM_FILE_WITH_TTLS : Plan.Kind.FROM_FILE;
         ReadOptionsField.Input input = options.input();
+        LeasedKeys leased = includesLeased.isSelected() ? LeasedKeys.INCLUDE : LeasedKeys.SKIP;
         Optional<Bytes> selected = source.selected();
         ImportReader reader = new ImportReader(format.selected(), naming, addresses, texts);
         Optional<Path> file = pathField.path();
@@ -255,7 +272,7 @@ final class FileSide implements ComparisonSide {
             return Optional.empty();
         }
         return Optional.of(progress -> {
-            ReadOptions reading = withHints(input.parse(), file, selected);
+            ReadOptions reading = withHints(input.parse().with(leased), file, selected);
             ImportSource keys = paste.isPresent() ? paste.get().read(reader, reading) : reader.read(file.orElseThrow());
             try {
                 Differences differences =
@@ -297,6 +314,7 @@ final class FileSide implements ComparisonSide {
         pathField.textField().textProperty().subscribe((_, _) -> dialog.changed());
         options.onChange(dialog::changed);
         setsTtls.setOnAction(_ -> refresh.run());
+        includesLeased.setOnAction(_ -> refresh.run());
         source.onChange(refresh);
         format.onChange(refresh);
         pastedInto.attach(target, refresh);

@@ -39,6 +39,8 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ExportViewModelTest {
 
@@ -76,7 +78,7 @@ class ExportViewModelTest {
         keys.mkdir("/app/empty");
         model.formatProperty().set(FileFormat.ENV);
         model.read(List.of(TreePath.of("/app")));
-        assertThat(ready().preview()).isEqualTo("port=1\ndb_host=h\n");
+        assertThat(ready().preview()).isEqualTo("db_host=h\nport=1\n");
         assertThat(ready().losses().names())
                 .isEqualTo(Map.of(
                         Loss.RENAMED, List.of("db/host \u2192 db_host"),
@@ -126,12 +128,30 @@ class ExportViewModelTest {
         var _ = keys.cluster().traffic().takeRequests();
 
         model.read(List.of(TreePath.of("/app")));
-        assertThat(ready().losses().count(Loss.TTL)).isEqualTo(1);
+        assertThat(ready().losses().counts()).containsOnlyKeys(Loss.LEASED);
+        assertThat(ready().preview()).doesNotContain("leader");
+        model.includesLeasedProperty().set(true);
+        assertThat(ready().losses().counts()).containsOnlyKeys(Loss.TTL);
+        assertThat(ready().preview()).contains("leader");
+        model.includesLeasedProperty().set(false);
         assertThat(keys.cluster().traffic().takeRequests()).noneMatch(SentRequest.named("LeaseTimeToLive"));
 
         model.formatProperty().set(FileFormat.CSV);
         assertThat(ready().losses().count(Loss.TTL)).isZero();
         assertThat(ready().preview()).contains("600");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void includesAnExpiringKeyThatIsSelectedItself(ApiVersion api) {
+        keys.use(api);
+        keys.put("/app/lock", "a", Duration.ofSeconds(600));
+        keys.put("/app/locks/other", "b", Duration.ofSeconds(600));
+
+        model.read(List.of(TreePath.of("/app/lock"), TreePath.of("/app/locks")));
+
+        assertThat(ready().keyCount()).isOne();
+        assertThat(ready().losses().names().get(Loss.LEASED)).containsExactly("/app/locks/other");
     }
 
     @Test

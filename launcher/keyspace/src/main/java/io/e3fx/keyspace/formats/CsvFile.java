@@ -233,10 +233,8 @@ final class CsvFile {
                         name,
                         decode(columns.isDbx ? value : text(value), row.cell(columns.encoding), row.line()),
                         parseTtl(ttl, row.line())),
+                !List.of("", "0").contains(row.cell(columns.lease)),
                 row.line());
-        if (!List.of("", "0").contains(row.cell(columns.lease))) {
-            entries.addLoss(Loss.TTL, name.toString());
-        }
     }
 
     private static Bytes dbxKey(String cell, int line) throws InvalidFileException {

@@ -178,10 +178,7 @@ final class DumpReader {
             return;
         }
         Bytes value = entry.value.isPresent() ? decode(entry.value.get(), areValuesEncoded, entry.line) : Bytes.EMPTY;
-        entries.add(new FileEntry(key, value, CsvFile.parseTtl(entry.ttl, entry.line)), entry.line);
-        if (entry.hasLease && entry.ttl.isEmpty()) {
-            entries.addLoss(Loss.TTL, key.toString());
-        }
+        entries.add(new FileEntry(key, value, CsvFile.parseTtl(entry.ttl, entry.line)), entry.hasLease, entry.line);
     }
 
     private static Bytes decode(DumpEntry.Text text, boolean isEncoded, int line) throws InvalidFileException {

@@ -21,6 +21,7 @@ final class EntryCollector implements EntrySink {
     private final List<Bytes> lists = new ArrayList<>();
     private Naming naming = Naming.RELATIVE;
     private int count;
+    private int skippedLeasedCount;
     private long totalBytes;
     private long maxTotalBytes = FileLimits.MAX_TOTAL_BYTES;
 
@@ -70,6 +71,19 @@ final class EntryCollector implements EntrySink {
             throw new InvalidFileException(Fault.TOO_MANY, FileLimits.MAX_KEYS);
         }
         entries.add(entry);
+    }
+
+    /** Adds an entry of a dump, unless it would lose its lease and the options skip such entries. */
+    void add(FileEntry entry, boolean hasLease, int line) throws InvalidFileException {
+        if (!hasLease || entry.ttl().isPresent()) {
+            add(entry, line);
+        } else if (options.leased() == LeasedKeys.INCLUDE) {
+            add(entry, line);
+            addLoss(Loss.TTL, entry.name().toString());
+        } else {
+            skippedLeasedCount++;
+            skip(Loss.LEASED, entry.name().toString());
+        }
     }
 
     void addAll(ImportSource.Parsed keys) throws InvalidFileException {
@@ -130,8 +144,9 @@ final class EntryCollector implements EntrySink {
      */
     void endDump(int rangeCount, boolean hasMore) {
         naming = Naming.WHOLE;
-        if (rangeCount > count || hasMore) {
-            losses.add(Loss.PARTIAL, List.of(String.valueOf(count)), rangeCount > count ? rangeCount : 0);
+        int listedCount = count + skippedLeasedCount;
+        if (rangeCount > listedCount || hasMore) {
+            losses.add(Loss.PARTIAL, List.of(String.valueOf(listedCount)), rangeCount > listedCount ? rangeCount : 0);
         }
     }
 

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads and writes keys as variables in a shell-compatible {@code .env} file. Values with shell metacharacters are
- * single-quoted; values that contain a single quote are double-quoted and escaped instead. Stateless.
+ * Reads and writes keys as variables in a {@code .env} file, which a shell and docker compose read alike. A value with
+ * metacharacters is single-quoted if it can be, and otherwise double-quoted and escaped. Stateless.
  */
 final class EnvFile {
 
@@ -47,7 +47,17 @@ final class EnvFile {
         if (SAFE.matcher(value).matches()) {
             return value;
         }
-        return value.indexOf('\'') < 0 ? "'" + value + "'" : '"' + value.replaceAll("[\\\\\"$`]", "\\\\$0") + '"';
+        return fitsSingleQuotes(value) ? "'" + value + "'" : '"' + value.replaceAll("[\\\\\"$`]", "\\\\$0") + '"';
+    }
+
+    /** In double quotes, a shell needs a backslash before a backtick, and docker compose keeps that backslash. */
+    static boolean canQuote(String value) {
+        return fitsSingleQuotes(value) || !value.contains("`");
+    }
+
+    /** For docker compose, an odd number of backslashes escapes the closing quote. */
+    private static boolean fitsSingleQuotes(String value) {
+        return !value.contains("'") && !PropertiesFile.endsInEscape(value);
     }
 
     static void read(Reader in, EntryCollector entries) throws IOException, InvalidFileException {

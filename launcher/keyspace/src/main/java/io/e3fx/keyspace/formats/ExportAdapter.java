@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -23,6 +24,7 @@ public final class ExportAdapter {
     private static final List<Loss> LOST_KEYS = List.of(Loss.BYTES, Loss.RENAMED, Loss.NAME_TAKEN, Loss.OWN_VALUE);
 
     private final FileFormat format;
+    private final LeasedKeys leased;
     private final char separator;
     private final String filler;
     private final Pattern separatorPattern;
@@ -44,7 +46,8 @@ public final class ExportAdapter {
         void forEach(Consumer<FileEntry> action);
     }
 
-    private ExportAdapter(FileFormat format, char separator, Losses losses) {
+    private ExportAdapter(FileFormat format, LeasedKeys leased, char separator, Losses losses) {
+        this.leased = leased;
         this.format = format;
         this.separator = separator;
         this.filler = String.valueOf(UniqueNames.filler(format, separator));
@@ -53,10 +56,11 @@ public final class ExportAdapter {
     }
 
     /** Adapts the keys to a format. Losses are reported under the original names. The caller closes the result. */
-    public static Export adapt(ExportSource source, FileFormat format, KeyNames names, char separator) {
+    public static Export adapt(
+            ExportSource source, FileFormat format, KeyNames names, LeasedKeys leased, char separator) {
         Spool<FileEntry> entries = FileEntryCodec.newSpool();
         try {
-            ExportAdapter fitting = new ExportAdapter(format, separator, source.losses());
+            ExportAdapter fitting = new ExportAdapter(format, leased, separator, source.losses());
             boolean isFull = format.writesFullNames(names);
             String top = isFull && format.isTree() ? topName(source) : "";
             if (top.isEmpty()) {
@@ -82,18 +86,19 @@ public final class ExportAdapter {
      * Adapts the keys to the first format in which no key has to be skipped or renamed. Tries JSON, then
      * {@code fallback}, and finally uses etcdctl's JSON. The caller closes the result.
      */
-    public static Export adaptKeepingAllKeys(ExportSource source, KeyNames names, char separator, FileFormat fallback) {
+    public static Export adaptKeepingAllKeys(
+            ExportSource source, KeyNames names, LeasedKeys leased, char separator, FileFormat fallback) {
         // Nesting drops the separators, so an import with the default one would give other names.
         boolean needsSeparators = names == KeyNames.FULL && separator != TreePath.SLASH;
         FileFormat json = needsSeparators ? FileFormat.FLAT_JSON : FileFormat.NESTED_JSON;
         for (FileFormat format : List.of(json, fallback)) {
-            Export export = adapt(source, format, names, separator);
+            Export export = adapt(source, format, names, leased, separator);
             if (LOST_KEYS.stream().allMatch(loss -> export.losses().count(loss) == 0)) {
                 return export;
             }
             export.close();
         }
-        return adapt(source, FileFormat.ETCDCTL, names, separator);
+        return adapt(source, FileFormat.ETCDCTL, names, leased, separator);
     }
 
     /** The exported directory as one name. Empty for the root, for binary data, and if that name is a key too. */
@@ -116,30 +121,23 @@ public final class ExportAdapter {
     }
 
     private void adapt(ExportSource source, Naming naming, UnaryOperator<FileEntry> rename, Spool<FileEntry> entries) {
-        Keys firstPass = action -> source.forEach(
-                naming,
-                entry -> passOrReport(rename.apply(entry), action),
-                key -> losses.add(Loss.OWN_VALUE, key.toString()));
-        Keys secondPass = action -> source.forEach(naming, entry -> pass(rename.apply(entry), action), _ -> {});
-        if (format == FileFormat.YAML) {
+        Keys firstPass = action ->
+                source.forEach(naming, format, leased, entry -> passOrReport(rename.apply(entry), action), losses::add);
+        Keys secondPass = action ->
+                source.forEach(naming, format, leased, entry -> pass(rename.apply(entry), action), (_, _) -> {});
+        if (format.supportsLists()) {
             addByDirectory(spool -> addNested(firstPass, secondPass, spool), entries);
-        } else if (format == FileFormat.NESTED_JSON) {
-            addNested(firstPass, secondPass, entries);
         } else {
             addRenamed(firstPass, secondPass, entries);
         }
     }
 
     private void passOrReport(FileEntry entry, Consumer<FileEntry> action) {
-        if (isRepresentable(entry)) {
-            action.accept(entry);
-        } else {
-            losses.add(Loss.BYTES, entry.name().toString());
-        }
+        misfit(entry).ifPresentOrElse(loss -> losses.add(loss, entry.name().toString()), () -> action.accept(entry));
     }
 
     private void pass(FileEntry entry, Consumer<FileEntry> action) {
-        if (isRepresentable(entry)) {
+        if (misfit(entry).isEmpty()) {
             action.accept(entry);
         }
     }
@@ -195,10 +193,16 @@ public final class ExportAdapter {
     }
 
     private void add(FileEntry entry, Bytes name, Spool<FileEntry> entries) {
-        if (entry.ttl().isPresent() && !format.supportsTtl()) {
-            losses.add(Loss.TTL, entry.name().toString());
-        }
         entries.add(sortKey(name.text()), count++, entry.withName(name));
+    }
+
+    private Optional<Loss> misfit(FileEntry entry) {
+        if (!isRepresentable(entry)) {
+            return Optional.of(Loss.BYTES);
+        }
+        boolean isUnquotable =
+                format == FileFormat.ENV && !EnvFile.canQuote(entry.value().text());
+        return isUnquotable ? Optional.of(Loss.UNQUOTABLE) : Optional.empty();
     }
 
     private boolean isRepresentable(FileEntry entry) {
@@ -228,8 +232,7 @@ public final class ExportAdapter {
 
     private Bytes sortKey(String name) {
         return switch (format) {
-            case NESTED_JSON -> nestedSortKey(name);
-            case YAML -> {
+            case NESTED_JSON, YAML -> {
                 String[] names = NestedWriter.split(name, separator);
                 names[names.length - 1] = "";
                 yield Bytes.of(String.join("\0", names));

@@ -13,25 +13,22 @@ import io.e3fx.client.tree.TreeSink;
 import io.e3fx.client.tree.Walk;
 import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.formats.FileContents.Naming;
-import java.nio.ByteBuffer;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The keys of an export, which are read from the cluster once and can then be written in any format.
- *
- * <p>An exported file lists a directory's keys first, then its subdirectories in descending order. Do not change this
- * order, so that exports from different releases can be compared. {@link ExportAdapter} sorts YAML and properties again.
+ * The keys of an export, which are read from the cluster once and can then be written in any format. They are sorted
+ * by key; {@link ExportAdapter} groups them by directory for a nested format.
  *
  * <p>One thread fills the source; after that any thread may read it.
  */
 public final class ExportSource implements TreeSink, AutoCloseable {
-
-    /** The offset that makes a key such as {@code /a} sort after the keys in the directory {@code /a}. */
-    private static final long OWN_RANK = 1L << Integer.SIZE;
 
     private static final int KEYS_PER_PROGRESS_UPDATE = 1_000;
 
@@ -43,9 +40,12 @@ public final class ExportSource implements TreeSink, AutoCloseable {
 
     private final List<TreePath> selection;
     private final char separator;
-    private final boolean arrivesInKeyOrder;
+    private final Set<TreePath> selectedPaths;
     private final Spool<FileEntry> spool = FileEntryCodec.newSpool();
     private final BitSet discarded = new BitSet(0);
+    private final BitSet expiring = new BitSet(0);
+    private final BitSet selectedSingly = new BitSet(0);
+    private final Set<TreePath> expiringDirectories = new HashSet<>();
     private Losses.Collector losses = new Losses.Collector();
     private Losses markedLosses = Losses.NONE;
     private Optional<Bytes> exactPrefix = Optional.empty();
@@ -55,7 +55,6 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     private long knownKeys;
     private int markedCount;
     private int count;
-    private int selected;
     private boolean isOneKey;
     private boolean haveLeadingSeparator = true;
     private Bytes leastKey = Bytes.EMPTY;
@@ -65,13 +64,11 @@ public final class ExportSource implements TreeSink, AutoCloseable {
      * Creates an empty source.
      *
      * @param selection non-overlapping keys and directories, in the order in which they are read
-     * @param arrivesInKeyOrder true if the keys arrive sorted by key and must be reordered for the export; false if
-     *     they already arrive in export order
      */
-    public ExportSource(List<TreePath> selection, char separator, boolean arrivesInKeyOrder) {
+    public ExportSource(List<TreePath> selection, char separator) {
         this.selection = selection;
         this.separator = separator;
-        this.arrivesInKeyOrder = arrivesInKeyOrder;
+        selectedPaths = Set.copyOf(selection);
     }
 
     /**
@@ -79,7 +76,7 @@ public final class ExportSource implements TreeSink, AutoCloseable {
      * exactly this prefix from each key.
      */
     public static ExportSource below(Bytes prefix, char separator) {
-        ExportSource source = new ExportSource(List.of(TreePath.ofPrefix(prefix)), separator, true);
+        ExportSource source = new ExportSource(List.of(TreePath.ofPrefix(prefix)), separator);
         source.exactPrefix = Optional.of(prefix);
         return source;
     }
@@ -128,9 +125,8 @@ public final class ExportSource implements TreeSink, AutoCloseable {
         if (LostBytes.areIn(value)) {
             losses.add(Loss.LOST_BYTES, key.toString());
         }
-        if (node.expires() && node.remainingTtl().isEmpty()) {
-            losses.add(Loss.TTL, key.toString());
-        }
+        expiring.set(count, node.expires());
+        selectedSingly.set(count, selectedPaths.contains(key));
         isOneKey = key.equals(selection.getFirst());
         haveLeadingSeparator &= key.bytes().indexOf(separator, 0) == 0;
         if (count == 0 || key.bytes().compareTo(leastKey) < 0) {
@@ -139,37 +135,17 @@ public final class ExportSource implements TreeSink, AutoCloseable {
         if (key.bytes().compareTo(greatestKey) > 0) {
             greatestKey = key.bytes();
         }
-        spool.add(
-                arrivesInKeyOrder ? sortKey(key) : Bytes.EMPTY,
-                count + (key.isOwnKey() ? OWN_RANK : 0),
-                new FileEntry(key.bytes(), value, node.remainingTtl()));
+        spool.add(key.bytes(), count, new FileEntry(key.bytes(), value, node.remainingTtl()));
         if (++count % KEYS_PER_PROGRESS_UPDATE == 0) {
             progress.read(count, knownKeys);
         }
-    }
-
-    /**
-     * Returns a sort key for the directory that contains {@code key}. In an export, a directory precedes its
-     * subdirectories, and sibling directories are in descending order. Inverting the bytes of the directory's prefix
-     * gives that order.
-     */
-    private Bytes sortKey(TreePath key) {
-        while (selected < selection.size() - 1 && !key.isAtOrBelow(selection.get(selected))) {
-            selected++;
-        }
-        byte[] prefix = key.parent().prefix().toArray();
-        ByteBuffer order = ByteBuffer.allocate(Integer.BYTES + prefix.length).putInt(selected);
-        for (byte b : prefix) {
-            order.put((byte) ~b);
-        }
-        return Bytes.of(order.array());
     }
 
     @Override
     public void omitted(TreePath path, TreeSink.Omission omission) {
         switch (omission) {
             case EMPTY_DIRECTORY -> losses.add(Loss.EMPTY_DIRECTORY, path.toString());
-            case DIRECTORY_TTL -> losses.add(Loss.TTL, path.toString());
+            case DIRECTORY_TTL -> expiringDirectories.add(path);
             case DELETED -> {}
         }
     }
@@ -194,24 +170,45 @@ public final class ExportSource implements TreeSink, AutoCloseable {
     }
 
     /**
-     * Visits the entries in output order.
+     * Visits the entries in key order.
      *
-     * @param unnamed receives the keys that cannot be given a relative name, because they do not start with the
-     *     exported prefix
+     * @param report receives the keys that are omitted, or lose their TTLs
      */
-    void forEach(Naming naming, Consumer<FileEntry> named, Consumer<Bytes> unnamed) {
+    void forEach(
+            Naming naming,
+            FileFormat format,
+            LeasedKeys leased,
+            Consumer<FileEntry> named,
+            BiConsumer<Loss, String> report) {
         Bytes prefix = naming == Naming.WHOLE ? Bytes.EMPTY : strippedPrefix();
         for (Spool.Item<FileEntry> item : spool) {
             Bytes key = item.entry().name();
-            if (discarded.get((int) item.rank())) {
+            int position = (int) item.rank();
+            if (discarded.get(position)) {
                 continue;
             }
-            if (key.startsWith(prefix)) {
-                named.accept(item.entry().withName(Placement.name(key, prefix, separator)));
+            boolean losesTtl = losesTtl(item, format);
+            if (losesTtl && leased == LeasedKeys.SKIP && !selectedSingly.get(position)) {
+                report.accept(Loss.LEASED, key.toString());
+            } else if (!key.startsWith(prefix)) {
+                report.accept(Loss.OWN_VALUE, key.toString());
             } else {
-                unnamed.accept(key);
+                named.accept(item.entry().withName(Placement.name(key, prefix, separator)));
+                if (losesTtl) {
+                    report.accept(Loss.TTL, key.toString());
+                }
             }
         }
+    }
+
+    /** No format has the TTL of a v2 directory, with which its keys expire. */
+    private boolean losesTtl(Spool.Item<FileEntry> item, FileFormat format) {
+        if (expiring.get((int) item.rank())) {
+            return !format.supportsTtl() || item.entry().ttl().isEmpty();
+        }
+        return !expiringDirectories.isEmpty()
+                && TreePath.of(item.entry().name(), separator).ancestors().stream()
+                        .anyMatch(expiringDirectories::contains);
     }
 
     /** Whether the exported directory is a key itself. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Turns the entries of a file into keys of a cluster. Immutable.
@@ -95,11 +96,18 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
             // A skipped command may write any key, and so may another program that the script runs.
             return _ -> true;
         }
+        Set<Bytes> leased = losses.names().getOrDefault(Loss.LEASED, List.of()).stream()
+                .map(name -> placement.key(Bytes.parse(name)))
+                .collect(Collectors.toSet());
+        if (leased.size() < losses.count(Loss.LEASED)) {
+            skipped.add(top);
+        }
         // If the file's names are relative to a directory "/a/", the file always omits the key "/a", which has no
         // relative name.
         return key -> losses.names().containsKey(Loss.PARTIAL)
                 || (contents.naming() != FileContents.Naming.WHOLE
                         && key.bytes().equals(top.bytes()))
+                || leased.contains(key.bytes())
                 || skipped.stream().anyMatch(key::isAtOrBelow);
     }
 

@@ -10,6 +10,10 @@ public enum Loss {
     VALUES,
     /** The key is transferred without its TTL. */
     TTL,
+    /** The key is omitted, because it would lose its lease or TTL. */
+    LEASED,
+    /** The key is omitted, because no spelling in a .env file gives a shell and docker compose its value. */
+    UNQUOTABLE,
     /** The key is omitted because the format cannot represent its bytes or its nesting depth. */
     BYTES,
     /** The key is written to the file under a different name. */

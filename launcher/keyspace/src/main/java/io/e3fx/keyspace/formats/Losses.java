@@ -27,6 +27,7 @@ public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
     private static final Set<Loss> SKIPPED = Set.of(
             Loss.EMPTY_DIRECTORY,
             Loss.NO_VALUE,
+            Loss.LEASED,
             Loss.LIST,
             Loss.EMPTY_LIST,
             Loss.DOCUMENT,

@@ -94,14 +94,15 @@ final class PropertiesFile {
             first = entry.isEmpty() ? number : first;
             FileLimits.requireEntry((long) entry.length() + line.length(), first);
             entry.append(line).append('\n');
-            if (!isContinued(line) || !lines.hasNext()) {
+            if (!endsInEscape(line) || !lines.hasNext()) {
                 add(entry.toString(), first, needsEqualsSigns, entries);
                 entry.setLength(0);
             }
         }
     }
 
-    private static boolean isContinued(String line) {
+    /** Whether the last backslash has nothing to escape. */
+    static boolean endsInEscape(String line) {
         int end = line.length();
         while (end > 0 && line.charAt(end - 1) == '\\') {
             end--;

@@ -9,11 +9,16 @@ import java.util.stream.Stream;
  *
  * @param documents the YAML documents to import, numbered from 1, each of which overrides those before it in this list;
  *     empty to import all, which must then agree
+ * @param leased applies to the keys of a dump that have a lease, but no TTL
  * @param hasDirectories whether the destination stores directories, as v2 does, so that an empty mapping is no key
  * @param sourceHints present if the destination replaces the directory of full names, as it does in the app
  */
 public record ReadOptions(
-        ListMode lists, List<Integer> documents, boolean hasDirectories, Optional<SourceDirectory.Hints> sourceHints) {
+        ListMode lists,
+        List<Integer> documents,
+        LeasedKeys leased,
+        boolean hasDirectories,
+        Optional<SourceDirectory.Hints> sourceHints) {
 
     public static final ReadOptions DEFAULT = new ReadOptions(ListMode.KEYS, List.of());
 
@@ -22,7 +27,7 @@ public record ReadOptions(
     }
 
     public ReadOptions(ListMode lists, List<Integer> documents) {
-        this(lists, documents, false, Optional.empty());
+        this(lists, documents, LeasedKeys.SKIP, false, Optional.empty());
     }
 
     /** Parses the document numbers that the user typed, such as {@code 1, 3}. */
@@ -39,12 +44,16 @@ public record ReadOptions(
         }
     }
 
+    public ReadOptions with(LeasedKeys other) {
+        return new ReadOptions(lists, documents, other, hasDirectories, sourceHints);
+    }
+
     public ReadOptions withDirectories() {
-        return new ReadOptions(lists, documents, true, sourceHints);
+        return new ReadOptions(lists, documents, leased, true, sourceHints);
     }
 
     public ReadOptions replacingSource(SourceDirectory.Hints hints) {
-        return new ReadOptions(lists, documents, hasDirectories, Optional.of(hints));
+        return new ReadOptions(lists, documents, leased, hasDirectories, Optional.of(hints));
     }
 
     /** Rejects the selection unless a file with this many documents has all of it. */

@@ -88,6 +88,9 @@ public final class SpooledFile implements AutoCloseable {
                         placement.key(item.sortKey()), item.rank(), item.entry().withName(Bytes.EMPTY));
             }
             checkKeys(warnings);
+            if (!spool.iterator().hasNext() && found.contents().losses().count(Loss.LEASED) == 0) {
+                warnings.add(Loss.NO_KEYS, "");
+            }
             mayOmit = naming.mayOmit(found.contents(), placement, naming.top(placement.prefix()));
             lists = placement.keys(found.contents().lists());
             losses = found.contents().losses().plus(warnings.losses());
@@ -141,9 +144,6 @@ public final class SpooledFile implements AutoCloseable {
                 keyCount++;
                 hasLeadingSeparator |= previous.has(0, separator);
             }
-        }
-        if (previous == null) {
-            warnings.add(Loss.NO_KEYS, "");
         }
     }
 

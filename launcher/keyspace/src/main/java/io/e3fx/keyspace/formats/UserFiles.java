@@ -37,11 +37,17 @@ public final class UserFiles {
     /** Matches the folder in which the kubelet keeps one version of those files. */
     private static final Pattern VOLUME_VERSION = Pattern.compile("\\.\\.\\d{4}(_\\d\\d){5}\\.\\d+");
 
+    /** Starts the name of a file in which macOS stores the attributes of another. */
+    private static final String APPLE_DOUBLE = "._";
+
     private UserFiles() {}
 
     /** Converts a name to a file name that is valid on every operating system. */
     public static String fileName(String original) {
         String name = original.replaceAll(ILLEGAL_CHARACTERS, "_").replaceFirst(DEVICE, "$1_");
+        if (name.startsWith(APPLE_DOUBLE)) {
+            name = "_" + name;
+        }
         if (isMetadata(name)) {
             // Append an underscore, because a folder import would otherwise skip the file as metadata.
             return name + "_";
@@ -57,6 +63,7 @@ public final class UserFiles {
     public static boolean isMetadata(String fileName) {
         return fileName.equals(".git")
                 || fileName.equals(".DS_Store")
+                || fileName.startsWith(APPLE_DOUBLE)
                 || VOLUME_VERSION.matcher(fileName).matches();
     }
 

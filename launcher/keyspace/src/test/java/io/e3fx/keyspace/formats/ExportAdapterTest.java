@@ -28,7 +28,7 @@ class ExportAdapterTest {
     void renamesFileThatCollidesWithFolder() {
         FileContents fitted =
                 fit(FileFormat.FOLDER, new FileEntry("a", "1"), new FileEntry("a/b", "2"), new FileEntry("a_", "3"));
-        assertThat(names(fitted)).containsExactly("a__", "a_", "a/b");
+        assertThat(names(fitted)).containsExactly("a__", "a/b", "a_");
         assertThat(fitted.losses().names()).isEqualTo(Map.of(Loss.RENAMED, List.of("a \u2192 a__")));
         assertThat(names(fit(FileFormat.FLAT_JSON, new FileEntry("a", "1"), new FileEntry("a/b", "2"))))
                 .containsExactly("a", "a/b");
@@ -41,7 +41,7 @@ class ExportAdapterTest {
                 new FileEntry("db/host", "1"),
                 new FileEntry("db_host", "2"),
                 new FileEntry("1st", "3"));
-        assertThat(names(fitted)).containsExactly("db_host", "_1st", "db_host_");
+        assertThat(names(fitted)).containsExactly("_1st", "db_host_", "db_host");
         assertThat(fitted.losses().names().get(Loss.RENAMED)).hasSize(2);
     }
 
@@ -50,33 +50,37 @@ class ExportAdapterTest {
         FileEntry bytes = new FileEntry(Bytes.of("bytes"), BYTES);
         FileEntry timed = new FileEntry(Bytes.of("timed"), Bytes.of("1"), Optional.of(Duration.ofSeconds(9)));
         assertThat(fit(FileFormat.PROPERTIES, bytes, timed).losses().names())
-                .isEqualTo(Map.of(Loss.BYTES, List.of("bytes"), Loss.TTL, List.of("timed")));
+                .isEqualTo(Map.of(Loss.BYTES, List.of("bytes"), Loss.TTL, List.of("/d/timed")));
         assertThat(fit(FileFormat.CSV, bytes, timed).losses()).isEqualTo(Losses.NONE);
         assertThat(names(fit(FileFormat.ENV, new FileEntry("nul", "a\0b")))).isEmpty();
     }
 
     @Test
-    void keepsTheOrderOfEarlierReleasesExceptForYamlDirectories() throws Exception {
-        try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/', true)) {
+    void sortsByNameWithTheKeysOfADirectoryBeforeItsMappings() throws Exception {
+        try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/')) {
             for (String name : List.of("!a", "/a-b/y", "/a", "/a/s/z", "/a/x", "/k10", "/k1", "foo", "zz/y")) {
                 TreePath key = name.equals("/a") ? TreePath.of(name).asOwnKey() : TreePath.of(name);
                 source.entry(new KeyRow(key, Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 1, 1));
             }
-            assertThat(names(Exports.contents(
-                            ExportAdapter.adapt(source, FileFormat.FLAT_JSON, KeyNames.RELATIVE, '/'))))
-                    .containsExactly("!a", "/k10", "/k1", "foo", "zz/y", "/a/x", "/a", "/a/s/z", "/a-b/y");
-            assertThat(names(Exports.contents(
-                            ExportAdapter.adapt(source, FileFormat.PROPERTIES, KeyNames.RELATIVE, '/'))))
+            assertThat(names(Exports.contents(ExportAdapter.adapt(
+                            source, FileFormat.FLAT_JSON, KeyNames.RELATIVE, LeasedKeys.INCLUDE, '/'))))
+                    .hasSize(9)
                     .isSorted();
-            assertThat(ExportAdapter.adapt(source, FileFormat.YAML, KeyNames.RELATIVE, '/')
+            assertThat(names(Exports.contents(ExportAdapter.adapt(
+                            source, FileFormat.NESTED_JSON, KeyNames.RELATIVE, LeasedKeys.SKIP, '/'))))
+                    .containsExactly("!a", "/a", "/a/x", "/k1", "/k10", "foo", "/a-b/y", "/a/s/z", "zz/y");
+            assertThat(names(Exports.contents(ExportAdapter.adapt(
+                            source, FileFormat.PROPERTIES, KeyNames.RELATIVE, LeasedKeys.INCLUDE, '/'))))
+                    .isSorted();
+            assertThat(ExportAdapter.adapt(source, FileFormat.YAML, KeyNames.RELATIVE, LeasedKeys.INCLUDE, '/')
                             .preview())
                     .isEqualTo("""
                     "!a": "v"
-                    /k10: "v"
-                    /k1: "v"
-                    foo: "v"
-                    /a/x: "v"
                     /a: "v"
+                    /a/x: "v"
+                    /k1: "v"
+                    /k10: "v"
+                    foo: "v"
                     /a-b:
                       "y": "v"
                     /a/s:
@@ -85,6 +89,28 @@ class ExportAdapterTest {
                       "y": "v"
                     """);
         }
+    }
+
+    /** Recorded with docker compose and bash. */
+    @Test
+    void quotesVariablesSoThatComposeAndShellsAgree() throws Exception {
+        List<FileEntry> entries = List.of(
+                new FileEntry("A", "C:\\data\\"),
+                new FileEntry("B", "`id` $HOME\\\\"),
+                new FileEntry("C", "it's $5"),
+                new FileEntry("D", "it's `id`"),
+                new FileEntry("E", "`id`\\"));
+        try (Export export = Exports.of(entries, FileFormat.ENV)) {
+            assertThat(export.preview().lines())
+                    .containsExactly("A=\"C:\\\\data\\\\\"", "B='`id` $HOME\\\\'", "C=\"it's \\$5\"");
+            assertThat(export.losses().names()).isEqualTo(Map.of(Loss.UNQUOTABLE, List.of("D", "E")));
+        }
+    }
+
+    @Test
+    void writesNoFileThatAnImportTakesForMacMetadata() {
+        assertThat(UserFiles.isMetadata("._host")).isTrue();
+        assertThat(names(fit(FileFormat.FOLDER, new FileEntry("._host", "1")))).containsExactly("_._host");
     }
 
     @Test

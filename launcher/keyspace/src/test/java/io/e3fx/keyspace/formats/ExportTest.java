@@ -39,7 +39,7 @@ class ExportTest {
 
     @Test
     void warnsOfLeaseWithUnknownTtl() {
-        try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/', true)) {
+        try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/')) {
             source.entry(new KeyRow(
                     TreePath.of("/a"),
                     new KeyEntry(
@@ -51,7 +51,7 @@ class ExportTest {
                             1,
                             7,
                             1)));
-            assertThat(source.losses().names()).containsEntry(Loss.TTL, List.of("/a"));
+            assertThat(ExportAdapter.adapt(source, FileFormat.CSV, KeyNames.FULL, LeasedKeys.SKIP, '/').losses().names()).containsEntry(Loss.TTL, List.of("/a"));
         }
     }
 }

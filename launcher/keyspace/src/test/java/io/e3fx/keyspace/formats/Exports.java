@@ -4,6 +4,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.disk.Spool;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +22,14 @@ final class Exports {
 
     static Export of(List<FileEntry> entries, FileFormat format, char separator) {
         TreePath directory = TreePath.of(Bytes.of(separator + "d"), separator);
-        try (ExportSource source = new ExportSource(List.of(directory), separator, true)) {
+        try (ExportSource source = new ExportSource(List.of(directory), separator)) {
             for (FileEntry entry : entries) {
                 TreePath key = TreePath.of(directory.prefix().concat(entry.name()), separator);
-                source.entry(new KeyRow(key, Optional.of(entry.value()), Optional.empty(), entry.ttl(), 1, 1));
+                source.entry(new KeyRow(
+                        key, Optional.of(entry.value()), entry.ttl().map(Instant.EPOCH::plus), entry.ttl(), 1, 1));
             }
-            return ExportLists.apply(ExportAdapter.adapt(source, format, KeyNames.RELATIVE, separator));
+            return ExportLists.apply(
+                    ExportAdapter.adapt(source, format, KeyNames.RELATIVE, LeasedKeys.INCLUDE, separator));
         }
     }
 
@@ -35,7 +38,8 @@ final class Exports {
         try (ExportSource source = ExportSource.below(prefix, separator)) {
             keys.forEach((key, value) -> source.entry(new KeyRow(
                     TreePath.of(key, separator), Optional.of(value), Optional.empty(), Optional.empty(), 1, 1)));
-            return ExportLists.apply(ExportAdapter.adapt(source, format, KeyNames.RELATIVE, separator));
+            return ExportLists.apply(
+                    ExportAdapter.adapt(source, format, KeyNames.RELATIVE, LeasedKeys.INCLUDE, separator));
         }
     }
 

@@ -137,17 +137,30 @@ class ForeignDumpsTest {
     @Test
     void readsBinaryKeysAndValuesOfDbx() throws Exception {
         FileContents bundle = read("x.json", """
-                {'format':'dbx-etcd-bundle','version':1,'entries':[{'metadata':{'lease':'7','modRevision':'3'},
+                {'format':'dbx-etcd-bundle','version':1,'entries':[{'metadata':{'lease':'0','modRevision':'3'},
                  'key':{'encoding':'base64','data':'/w=='},'value':{'encoding':'base64','data':'/w=='}}]}""");
         assertThat(bundle.entries()).containsExactly(new FileEntry(BINARY, BINARY));
-        assertThat(bundle.losses().names()).containsOnlyKeys(Loss.TTL);
 
         String table = "Key,Value,Value Encoding,Revision,Version,Lease\r\n"
-                + "[base64:/w==],/w==,base64,3,1,7\r\n/a,\"'=1\r\n2\",utf8,4,1,0";
+                + "[base64:/w==],/w==,base64,3,1,0\r\n/lock,,utf8,3,1,7\r\n/a,\"'=1\r\n2\",utf8,4,1,0";
         FileContents csv = Imports.read("x.csv", table.getBytes(UTF_8), '/');
         assertThat(csv.entries()).containsExactly(new FileEntry(BINARY, BINARY), new FileEntry("/a", "'=1\r\n2"));
         assertThat(csv.naming()).isEqualTo(FileContents.Naming.WHOLE);
-        assertThat(csv.losses().count(Loss.TTL)).isOne();
+        assertThat(csv.losses().count(Loss.LEASED)).isOne();
+    }
+
+    @Test
+    void skipsLeasedKeysUnlessAsked() throws Exception {
+        ImportSource dump = new ImportSource.Text("""
+                {"header":{"revision":3},"count":2,"kvs":[{"key":"L2FwcC9tb2Rl","value":"bGl2ZQ==","mod_revision":2},
+                 {"key":"L2FwcC9sb2Nr","mod_revision":3,"lease":7}]}""", FileFormat.ETCDCTL);
+
+        FileContents usual = KeyFiles.read(dump, '/', ReadOptions.DEFAULT);
+        assertThat(usual.entries()).containsExactly(new FileEntry("/app/mode", "live"));
+        assertThat(usual.losses().names()).containsOnlyKeys(Loss.LEASED);
+        FileContents all = KeyFiles.read(dump, '/', ReadOptions.DEFAULT.with(LeasedKeys.INCLUDE));
+        assertThat(all.entries()).hasSize(2);
+        assertThat(all.losses().names()).containsOnlyKeys(Loss.TTL);
     }
 
     @Test

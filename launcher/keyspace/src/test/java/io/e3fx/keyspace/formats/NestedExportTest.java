@@ -50,7 +50,8 @@ class NestedExportTest {
             }
             Path file = folder.resolve("keys." + format.extension());
             try (ExportSource source = source(keys, directory, separator);
-                    Export export = ExportLists.apply(ExportAdapter.adapt(source, format, names, separator))) {
+                    Export export = ExportLists.apply(
+                            ExportAdapter.adapt(source, format, names, LeasedKeys.INCLUDE, separator))) {
                 assertThat(export.losses()).as("seed %d", seed).isEqualTo(Losses.NONE);
                 export.write(file, _ -> {});
             }

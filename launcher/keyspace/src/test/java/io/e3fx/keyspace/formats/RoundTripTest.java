@@ -294,7 +294,7 @@ class RoundTripTest {
     /** Every key is exported with its name and value, or is reported as omitted or renamed. */
     private static void assertOnlyReportedLosses(
             List<FileEntry> entries, FileContents exported, FileFormat format, int seed) {
-        int omitted = exported.losses().count(Loss.BYTES);
+        int omitted = exported.losses().count(Loss.BYTES) + exported.losses().count(Loss.UNQUOTABLE);
         assertThat(exported.entries()).as("seed %d", seed).hasSize(entries.size() - omitted);
         assertThat(exported.entries())
                 .as("seed %d", seed)

@@ -50,7 +50,8 @@ class SourceDirectoryTest {
                         Optional.empty(),
                         1,
                         1)));
-                try (Export export = ExportLists.apply(ExportAdapter.adapt(source, format, KeyNames.FULL, separator))) {
+                try (Export export = ExportLists.apply(
+                        ExportAdapter.adapt(source, format, KeyNames.FULL, LeasedKeys.INCLUDE, separator))) {
                     export.write(file, _ -> {});
                 }
             }

@@ -13,6 +13,7 @@ import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.ImportSource;
 import io.e3fx.keyspace.formats.KeyNames;
 import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.LeasedKeys;
 import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.tree.TreePlanner;
@@ -95,10 +96,10 @@ class ListModelTest {
     }
 
     private String export(String directory) throws Exception {
-        try (ExportSource source = new ExportSource(List.of(TreePath.of(directory)), '/', true)) {
+        try (ExportSource source = new ExportSource(List.of(TreePath.of(directory)), '/')) {
             source.read(keys, false, (_, _) -> {});
-            try (Export export =
-                    ExportLists.apply(ExportAdapter.adapt(source, FileFormat.YAML, KeyNames.RELATIVE, '/'))) {
+            try (Export export = ExportLists.apply(
+                    ExportAdapter.adapt(source, FileFormat.YAML, KeyNames.RELATIVE, LeasedKeys.INCLUDE, '/'))) {
                 return export.text(Integer.MAX_VALUE).orElseThrow();
             }
         }

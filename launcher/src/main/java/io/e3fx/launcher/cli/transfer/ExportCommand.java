@@ -14,6 +14,7 @@ import io.e3fx.keyspace.formats.ExportSource;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.KeyNames;
 import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.LeasedKeys;
 import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.SelectedKeys;
 import io.e3fx.keyspace.kubernetes.EncryptionKeys;
@@ -71,7 +72,7 @@ import picocli.CommandLine.Parameters;
 public final class ExportCommand extends Subcommand {
 
     private static final List<Loss> OMITTED_KEYS =
-            List.of(Loss.UNREADABLE, Loss.BYTES, Loss.NAME_TAKEN, Loss.OWN_VALUE);
+            List.of(Loss.UNREADABLE, Loss.BYTES, Loss.UNQUOTABLE, Loss.NAME_TAKEN, Loss.OWN_VALUE);
     private static final String FORMATS =
             "nested-json, flat-json, yaml, env, properties, csv, etcdctl, folder or kubernetes";
 
@@ -119,6 +120,11 @@ public final class ExportCommand extends Subcommand {
 
     @Option(names = "--partial", description = "Write the file even if keys are unreadable or do not fit the format.")
     private boolean mayOmit;
+
+    @Option(
+            names = "--include-leased",
+            description = "Include keys with a lease, without expiry, in formats other than CSV (default: skip them).")
+    private boolean includesLeased;
 
     @Option(
             names = "--no-lists",
@@ -287,9 +293,10 @@ public final class ExportCommand extends Subcommand {
                     .orElse(0);
             progress.clear();
             KeyNames names = writesFullNames ? KeyNames.FULL : KeyNames.RELATIVE;
+            LeasedKeys leased = includesLeased ? LeasedKeys.INCLUDE : LeasedKeys.SKIP;
             Export adapted = format.isEmpty() && wanted == FileFormat.NESTED_JSON
-                    ? ExportAdapter.adaptKeepingAllKeys(source, names, separator, FileFormat.FLAT_JSON)
-                    : ExportAdapter.adapt(source, wanted, names, separator);
+                    ? ExportAdapter.adaptKeepingAllKeys(source, names, leased, separator, FileFormat.FLAT_JSON)
+                    : ExportAdapter.adapt(source, wanted, names, leased, separator);
             try (Export export = avoidsLists ? adapted : ExportLists.apply(adapted)) {
                 write(export);
                 printSummary(export, "key", origin, revision);
@@ -354,6 +361,13 @@ public final class ExportCommand extends Subcommand {
 
     private void write(Export export) throws CommandFailure, IOException {
         export.losses().describe(ENGLISH).forEach(context::warn);
+        if (export.losses().count(Loss.LEASED) > 0) {
+            String advice = "--format csv keeps TTLs, and --include-leased exports the keys without them";
+            if (export.keyCount() == 0) {
+                throw failed("no key is left: " + advice);
+            }
+            context.warn(advice);
+        }
         boolean isLastResort = format.isEmpty() && !isPiped() && export.format() == FileFormat.ETCDCTL;
         if (isLastResort && !prefix.isEmpty() && !writesFullNames) {
             context.warn("only etcdctl's JSON fits these keys, so the names are whole keys, not relative to --prefix");

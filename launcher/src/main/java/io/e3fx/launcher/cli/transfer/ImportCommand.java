@@ -13,7 +13,9 @@ import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.ImportSource;
 import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.formats.LeasedKeys;
 import io.e3fx.keyspace.formats.ListMode;
+import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.formats.SpooledFile;
@@ -135,6 +137,11 @@ public final class ImportCommand extends Subcommand {
             description = "Give every key the TTL in the file, or none, even if that takes it off its lease.")
     private boolean setsTtls;
 
+    @Option(
+            names = "--include-leased",
+            description = "Import a dump's keys that have a lease, without expiry (default: skip them).")
+    private boolean includesLeased;
+
     @Option(names = "--ignore-quota", description = "Write even if the keys will not fit the cluster's space quota.")
     private boolean ignoresQuota;
 
@@ -174,7 +181,8 @@ public final class ImportCommand extends Subcommand {
             options.forbidPrompt();
         }
         Target target = options.resolve(cluster.name());
-        ReadOptions reading = new ReadOptions(lists, documents);
+        ReadOptions reading =
+                new ReadOptions(lists, documents).with(includesLeased ? LeasedKeys.INCLUDE : LeasedKeys.SKIP);
         try (SpooledFile keys = isPiped()
                         ? new SpooledFile(context.console().in(), inputFormat, prefix, options.separator(), reading)
                         : new SpooledFile(
@@ -183,6 +191,9 @@ public final class ImportCommand extends Subcommand {
                 progress) {
             Losses losses = keys.losses();
             (isDryRun ? losses.describeFully(ENGLISH) : losses.describe(ENGLISH)).forEach(context::warn);
+            if (losses.count(Loss.LEASED) > 0) {
+                context.warn("--include-leased imports the skipped keys without expiry");
+            }
             importKeys(keys, client, target);
             return ExitCode.OK;
         } catch (InvalidFileException e) {

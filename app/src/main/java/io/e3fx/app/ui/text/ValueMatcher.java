@@ -104,7 +104,19 @@ public final class ValueMatcher {
         // The letter of an escaped line break is not part of a word.
         boolean followsEscape = json.filter(it -> start() > 0 && it.splitsEscape(start() - 1, start() - 1))
                 .isPresent();
-        return (followsEscape || !isInsideWord(startInMatchedText())) && !isInsideWord(endInMatchedText());
+        int start = startInMatchedText();
+        int end = endInMatchedText();
+        boolean isPartOfNumber = isDotInNumber(start - 1) || isDotInNumber(end);
+        return (followsEscape || !isInsideWord(start)) && !isInsideWord(end) && !isPartOfNumber;
+    }
+
+    /** A number goes on across a dot, as in an address, a version or a fraction. */
+    private boolean isDotInNumber(int at) {
+        String text = matchedText();
+        if (at < 1 || at + 1 >= text.length() || text.charAt(at) != '.') {
+            return false;
+        }
+        return Character.isDigit(text.charAt(at - 1)) && Character.isDigit(text.charAt(at + 1));
     }
 
     private boolean isInsideWord(int at) {

@@ -1,5 +1,6 @@
 package io.e3fx.app.ui.value;
 
+import io.e3fx.app.format.Excerpts;
 import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.app.ui.text.ValueMatcher;
@@ -23,6 +24,7 @@ import java.util.regex.Pattern;
  * <p>A value that is only the match needs no proof, and gets the editor's syntax check. Otherwise, JSON, XML and YAML
  * are parsed before and after: the structure must be the same, and each string must be the old one with the literal
  * replacement. In any other text, the new text may have only letters, digits, {@code .-_} and the characters of the old text.
+ * Outside a URL and an unquoted {@code name=value}, it may also have spaces between words, and visible characters outside ASCII.
  */
 final class ReplacementProof {
 
@@ -32,6 +34,11 @@ final class ReplacementProof {
     private static final String BACKSLASH = "\\";
 
     private static final Pattern GROUP_REFERENCE = Pattern.compile("(?<!\\\\)\\$");
+
+    /** Matches a text that ends inside a URL, or inside the unquoted value of {@code name=value}. */
+    private static final Pattern URL_OR_UNQUOTED = Pattern.compile("(://\\S*+|=[ \\t]*+(?![\"'])[^\\n]*+)\\z");
+
+    private static final int MAX_CONTEXT_CHARS = 1_000;
 
     /**
      * A text whose matches were replaced without any escaping.
@@ -96,7 +103,7 @@ final class ReplacementProof {
         return parts.stream().anyMatch(part -> switch (part.kind()) {
             case MAPPING, SEQUENCE, ELEMENT -> true;
             case STRING -> format == Format.JSON;
-            case DOCUMENT, END, ATTRIBUTE, OTHER_SCALAR, ANCHOR, ALIAS, TAG, ENTITY, REMARK -> false;
+            case DOCUMENT, END, ATTRIBUTE, OTHER_SCALAR, CONVERTED_SCALAR, ANCHOR, ALIAS, TAG, ENTITY, REMARK -> false;
         });
     }
 
@@ -122,10 +129,12 @@ final class ReplacementProof {
             Part now = newParts.get(index);
             Literal expected = literal(old.text());
             boolean isLiteral = expected.count() == 0 || expected.text().equals(now.text());
-            if (!keepsKind(old, now) || !isLiteral) {
+            if (!old.mayBecome(now) || !isLiteral) {
                 return disproven(literal, new Doubt.Misread(format));
             }
-            if (isProvenInside(old.text(), expected)) {
+            // A string has a reader of its own, as a URL does, so the rule applies to it as to a value.
+            if (expected.special().isEmpty()
+                    || doubts(old.text(), expected.text(), expected).isEmpty()) {
                 provenCount += expected.count();
             }
         }
@@ -144,23 +153,6 @@ final class ReplacementProof {
         List<Part.Kind> kinds = parts.stream().map(Part::kind).toList();
         boolean isFlat = Collections.frequency(kinds, Part.Kind.MAPPING) == 1 && !kinds.contains(Part.Kind.SEQUENCE);
         return format == Format.YAML && isFlat;
-    }
-
-    /** {@code 30} may become {@code 30s}, but a password must not become null or a number. */
-    private static boolean keepsKind(Part old, Part now) {
-        return old.kind() == now.kind() || (old.kind() == Part.Kind.OTHER_SCALAR && now.kind() == Part.Kind.STRING);
-    }
-
-    /** A string with punctuation, such as a URL, has a reader of its own, so the rule applies to it as to a value. */
-    private boolean isProvenInside(String old, Literal expected) {
-        if (expected.special().isEmpty()) {
-            return true;
-        }
-        boolean isAmongWords = expected.rest().strip().codePoints().allMatch(c -> c == ' ' || isSafe(c));
-        if (isAmongWords && !isExpression) {
-            return true;
-        }
-        return doubts(old, expected.text(), expected).isEmpty();
     }
 
     private static List<Doubt> unproven(Literal literal) {
@@ -191,10 +183,13 @@ final class ReplacementProof {
             }
             String old = isExpression ? text.substring(matcher.start(), matcher.end()) : replacement.query();
             String added = matcher.unescapedReplacement(template);
-            added.codePoints()
-                    .filter(c -> !isSafe(c) && old.indexOf(c) < 0)
-                    .forEach(c -> special.add(Character.toString(c)));
-            replaced.append(text, copiedTo, matcher.start()).append(added);
+            replaced.append(text, copiedTo, matcher.start());
+            for (int c : added.codePoints().toArray()) {
+                if (old.indexOf(c) < 0 && needsProof(c, added, replaced)) {
+                    special.add(Character.toString(c));
+                }
+                replaced.appendCodePoint(c);
+            }
             rest.append(text, copiedTo, matcher.start());
             copiedTo = matcher.end();
             count++;
@@ -203,7 +198,16 @@ final class ReplacementProof {
         return new Literal(replaced + tail, count, rest + tail, List.copyOf(special));
     }
 
-    private static boolean isSafe(int c) {
-        return Character.isAlphabetic(c) || Character.isDigit(c) || ".-_".indexOf(c) >= 0;
+    /** Judges a character of the new text, which follows {@code before}. */
+    private static boolean needsProof(int c, String added, StringBuilder before) {
+        if (Character.isAlphabetic(c) || Character.isDigit(c) || ".-_".indexOf(c) >= 0) {
+            return false;
+        }
+        boolean isProse = c == ' ' ? added.strip().equals(added) : c > '~' && !Excerpts.isInvisible(c);
+        return !isProse
+                || URL_OR_UNQUOTED
+                        .matcher(before)
+                        .region(Math.max(0, before.length() - MAX_CONTEXT_CHARS), before.length())
+                        .find();
     }
 }

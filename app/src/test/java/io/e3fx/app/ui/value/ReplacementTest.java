@@ -74,6 +74,12 @@ class ReplacementTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"10.0.0.80, 0", "0.80, 0", "80.5, 0", "db1.example:80, 1", "Use port 80., 1", "port.80, 1"})
+    void numberGoesOnAcrossADot(String value, int wholeCount) {
+        assertThat(words("80", "8080").countWholeWords(Bytes.of(value), UTF_8)).isEqualTo(wholeCount);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     old                         | old         | #x &"      | ``
                     old¶                        | old         | a b        | ``
@@ -85,7 +91,7 @@ class ReplacementTest {
                     300                         | 30          | a          | ``
                     pw: old                     | old         | a#x        | ``
                     pw: old                     | old         | #x         | # Misread
-                    pw: old # note              | old         | a #x       | ` # Misread`
+                    pw: old # note              | old         | a #x       | # Misread
                     pw: 'old'                   | old         | #x         | ``
                     pw: old                     | old         | &Kq7x9     | & Misread
                     pw: old                     | old         | !x         | ! Misread
@@ -106,16 +112,28 @@ class ReplacementTest {
                     {"pw":"old"}                | old         | a"b\\&     | ``
                     \uFEFF{"pw":"old"}          | old         | a&b        | ``
                     "old"                       | old         | a"b        | ``
-                    {"note":"ask old first"}    | old         | R&D        | ``
+                    {"note":"ask old first"}    | old         | R&D        | &
                     {"url":"pg://app:old@db"}   | old         | a@b        | @
                     {"in":"{\\"pw\\":\\"old\\"}"} | old       | a@b        | ``
+                    {"a":"Hi, old!","u":"h://a"} | old        | Acme Corp™ | ``
+                    Hi, old!                    | old         | 北京，上海 | ``
+                    name="old"                  | old         | Acme Corp  | ``
+                    name=old                    | old         | Acme Corp  | ` `
+                    {"u":"h://a/old"}           | old         | a€ b       | `€ `
+                    Hi, old!                    | old         | `a `       | ` `
+                    pw: 123456                  | 123456      | 012345     | Misread
+                    pw: 123456                  | 123456      | no         | Misread
+                    pw: '123456'                | 123456      | 012345     | ``
+                    v: 1.9                      | 1.9         | 1.10       | Misread
+                    v: 1.10¶mode: 0644          | 1.10        | 1.11       | ``
+                    on: true                    | true        | false      | ``
                     {"port":80}                 | 80          | http       | Broken
                     {"plan":"team"}             | "plan": "team" | "plan": "pro" | ``
                     <pw>old</pw>                | old         | a@b        | ``
                     <pw>old</pw>                | old         | a&b        | & Broken
                     <pw>old</pw>                | old         | a&amp;b    | &; Misread
                     <pw><![CDATA[old]]></pw>    | old         | a&b        | ``
-                    <db pw="old"/>              | old         | a" b="c    | `" = Misread`
+                    <db pw="old"/>              | old         | a" b="c    | "= Misread
                     """)
     void selectsOnlyWhatIsCertain(String value, String old, String by, String doubts) {
         assertThat(doubts(words(old, by), value.replace('¶', '\n'))).isEqualTo(doubts);

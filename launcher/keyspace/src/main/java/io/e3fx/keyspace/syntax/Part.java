@@ -17,14 +17,27 @@ public record Part(Kind kind, String text) {
         ATTRIBUTE,
         /** A string, a field's name, or the text between two pieces of markup, which may be empty. */
         STRING,
-        /** A number, a boolean, null, or a scalar that some version of YAML reads as one of those or as a date. */
+        /** A number, a boolean, a date or JSON's null, which every parser reads as it is spelled. */
         OTHER_SCALAR,
+        /** A scalar that some version of YAML reads as something else: {@code 012345} as 5349, {@code no} as false. */
+        CONVERTED_SCALAR,
         ANCHOR,
         ALIAS,
         TAG,
         ENTITY,
         /** An XML comment, processing instruction or DTD. */
         REMARK
+    }
+
+    /** Whether a parser reads the other part in the place of this one as it is spelled. A string must stay a string. */
+    public boolean mayBecome(Part other) {
+        return switch (other.kind) {
+            case CONVERTED_SCALAR -> equals(other);
+            case STRING, OTHER_SCALAR ->
+                kind == other.kind || kind == Kind.OTHER_SCALAR || kind == Kind.CONVERTED_SCALAR;
+            case DOCUMENT, MAPPING, SEQUENCE, ELEMENT, END, ATTRIBUTE, ANCHOR, ALIAS, TAG, ENTITY, REMARK ->
+                kind == other.kind;
+        };
     }
 
     Part(Kind kind) {

@@ -60,6 +60,10 @@ final class Yaml implements FormatRules {
                     + "|[0-9]{4}-[0-9]{1,2}-[0-9]{1,2}([t\\s].*)?",
             Pattern.CASE_INSENSITIVE);
 
+    /** Matches the booleans, numbers and dates that YAML 1.1 and 1.2 read as they are spelled, and without rounding. */
+    private static final Pattern CANONICAL = Pattern.compile(
+            "true|false|0|-?[1-9]\\d{0,17}|(?=.{3,16}$)-?(0|[1-9]\\d*)\\.(0|\\d*[1-9])|\\d{4}-\\d\\d-\\d\\d");
+
     /**
      * Tells the emitter to write a scalar without a YAML tag such as {@code !!str}, whether or not the scalar is
      * quoted.
@@ -205,8 +209,7 @@ final class Yaml implements FormatRules {
         }
         if (event instanceof ScalarEvent scalar) {
             scalar.getTag().ifPresent(tag -> parts.add(new Part(Part.Kind.TAG, tag)));
-            boolean isString = !scalar.isPlain() || isText(scalar.getValue());
-            parts.add(new Part(isString ? Part.Kind.STRING : Part.Kind.OTHER_SCALAR, scalar.getValue()));
+            parts.add(new Part(kind(scalar), scalar.getValue()));
         }
         switch (event.getEventId()) {
             case DocumentStart -> parts.add(new Part(Part.Kind.DOCUMENT));
@@ -215,6 +218,13 @@ final class Yaml implements FormatRules {
             case MappingEnd, SequenceEnd -> parts.add(new Part(Part.Kind.END));
             default -> {}
         }
+    }
+
+    private static Part.Kind kind(ScalarEvent scalar) {
+        if (!scalar.isPlain() || isText(scalar.getValue())) {
+            return Part.Kind.STRING;
+        }
+        return CANONICAL.matcher(scalar.getValue()).matches() ? Part.Kind.OTHER_SCALAR : Part.Kind.CONVERTED_SCALAR;
     }
 
     @Override

@@ -42,6 +42,10 @@ sealed interface Launch {
 
     Pattern MENTION = Pattern.compile("(etcdctl|curl)(\\.exe)?\\s|\\setcdctl$");
 
+    static boolean namesEtcdctl(String text) {
+        return text.contains("etcdctl") || text.contains("e3fx ctl");
+    }
+
     /** Whether the words are etcdctl's arguments alone, as in {@code get /a}. */
     static boolean isBare(List<Word> words) {
         List<Word> command = Word.afterAssignments(words);

@@ -52,13 +52,17 @@ public final class PastedPuts {
     /** Reads a script for a tab with v2 or v3 keys. The losses name each write that is skipped. */
     public static ImportSource.Parsed read(String text, boolean isV2, TabAddresses addresses, Messages texts)
             throws InvalidFileException {
-        if (text.length() > PastedScript.MAX_LENGTH || text.lines().count() > MAX_LINES) {
+        if (isTooLong(text)) {
             throw new InvalidFileException(Fault.LONG_SCRIPT, PastedScript.MAX_LENGTH, MAX_LINES);
         }
         if (text.contains(Word.MARK)) {
             throw new InvalidFileException(Fault.NOT_TEXT);
         }
         return new PastedPuts(isV2, addresses, texts).read(ScriptLines.of(text));
+    }
+
+    static boolean isTooLong(String text) {
+        return text.length() > PastedScript.MAX_LENGTH || text.lines().count() > MAX_LINES;
     }
 
     private ImportSource.Parsed read(ScriptLines script) throws InvalidFileException {

@@ -65,6 +65,7 @@ final class ScriptReader {
     private int depth;
 
     private int line;
+    private int lastEtcdctlLine = NO_LINE;
     private int unfollowedLine = NO_LINE;
     private Optional<Default> firstDefault = Optional.empty();
 
@@ -81,6 +82,11 @@ final class ScriptReader {
     /** Returns the number of the first line that is not plain, or {@link #NO_LINE}. */
     int unfollowedLine() {
         return unfollowedLine;
+    }
+
+    /** Returns the number of the last line so far that runs etcdctl by its name, or {@link #NO_LINE}. */
+    int lastEtcdctlLine() {
+        return lastEtcdctlLine;
     }
 
     Optional<Default> firstDefault() {
@@ -241,6 +247,11 @@ final class ScriptReader {
     }
 
     private Status runCommand(Launch.Command command, Context context, Statement statement) {
+        String words = Word.join(Word.afterAssignments(statement.words()), " ").text();
+        boolean isDirect = context.hops.stream().noneMatch(Hop.Unknown.class::isInstance);
+        if (isDirect && Launch.namesEtcdctl(words) && !command.arguments().isEmpty()) {
+            lastEtcdctlLine = line;
+        }
         Optional<Write> write = Write.of(context.command(command, ""), context.route);
         if (write.isEmpty()) {
             // A read fails if the cluster is unhealthy or, in v2, if the key is absent.

@@ -110,7 +110,7 @@ class DistanceBenchmark {
         assertThat(matches(etcdctl.output(), "\"count\":(\\d+)")).containsExactly(String.valueOf(keys(scale)));
 
         String e3fx = System.getProperty("e3fx.command");
-        report("`export` to JSON", scale, run(etcd, e3fx, "export", json.toString()), etcdctl);
+        report("`export` to JSON", scale, run(etcd, e3fx, "export", json.toString(), "--include-leased"), etcdctl);
         assertThat(matches(json, "(item|instance)\\d")).hasSize(keys(scale));
 
         report("`export` to CSV, with TTLs", scale, run(etcd, e3fx, "export", csv.toString()), etcdctl);

@@ -215,9 +215,14 @@ final class ExportDialog extends RequestDialog {
                 .map(Path::toString)
                 .orElseGet(() -> new File(host.recentExports().get().folder(), name).getPath());
         String end = wanted.extension().isEmpty() ? "" : "." + wanted.extension();
-        destination
-                .textField()
-                .setText(path.replaceFirst("(?i)(?<=[^/\\\\])\\.(json|ya?ml|env|properties|csv)$", "") + end);
+        destination.textField().setText(withoutExtension(path) + end);
+    }
+
+    private static String withoutExtension(String path) {
+        String stem = path.replaceFirst("(?<=[^/\\\\])\\.\\w+$", "");
+        boolean isKnown = !stem.equals(path)
+                && FileFormat.ofName(path.substring(stem.length() + 1)).isPresent();
+        return isKnown ? stem : path;
     }
 
     private static String name(List<TreePath> paths) {

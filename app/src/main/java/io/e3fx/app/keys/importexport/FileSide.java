@@ -19,7 +19,10 @@ import io.e3fx.app.ui.RecentExports;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.formats.FileTraits;
 import io.e3fx.keyspace.formats.ImportSource;
 import io.e3fx.keyspace.formats.InvalidFileException;
@@ -37,9 +40,11 @@ import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import javafx.beans.property.SimpleStringProperty;
@@ -279,7 +284,9 @@ final class FileSide implements ComparisonSide {
                         planner.withProgress(progress).compareFile(keys, reading, naming, directory, kind, scope);
                 BitSet doubtful = new BitSet();
                 doubtful.set(0, differences.plan().puts().size(), !isCertain(differences, paste));
-                return new Preview(differences, paste.map(this::note).orElse(""), Map.of(), doubtful);
+                Map<Integer, String> notes = paste.isPresent() ? noteVariables(differences) : Map.of();
+                notes.keySet().forEach(doubtful::set);
+                return new Preview(differences, paste.map(this::note).orElse(""), notes, doubtful);
             } catch (InvalidFileException e) {
                 // Here, the user can select a format instead of renaming the file.
                 throw e.fault() == InvalidFileException.Fault.UNKNOWN || e.fault() == InvalidFileException.Fault.SCRIPT
@@ -287,6 +294,21 @@ final class FileSide implements ComparisonSide {
                         : e;
             }
         });
+    }
+
+    /** Returns a note for each row that would write a reference to a variable. Blocks. */
+    private Map<Integer, String> noteVariables(Differences differences) {
+        Set<Key> keys = differences.fileTraits().unexpanded();
+        Map<Integer, String> notes = new HashMap<>();
+        if (!keys.isEmpty()) {
+            List<PlanItem<KeyEntry>> puts = differences.plan().puts();
+            String note = texts.get("import.variable");
+            IntStream.range(0, puts.size())
+                    .filter(row -> puts.get(row).isWritable()
+                            && keys.contains(puts.get(row).target()))
+                    .forEach(row -> notes.put(row, note));
+        }
+        return notes;
     }
 
     /** Says which reading the table shows, while the user has chosen none. */

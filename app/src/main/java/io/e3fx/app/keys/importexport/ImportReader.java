@@ -1,6 +1,6 @@
 package io.e3fx.app.keys.importexport;
 
-import io.e3fx.app.paste.PastedPuts;
+import io.e3fx.app.paste.ScriptText;
 import io.e3fx.app.paste.TabAddresses;
 import io.e3fx.keyspace.formats.FileFormat;
 import io.e3fx.keyspace.formats.ImportSource;
@@ -27,7 +27,7 @@ record ImportReader(Optional<TextFormat> selected, KeyNaming naming, TabAddresse
         boolean isScript = selected.map(TextFormat.COMMANDS::equals)
                 .orElseGet(() -> file.toString().endsWith(".sh"));
         if (isScript && !Files.isDirectory(file)) {
-            return commands(UserFiles.text(file));
+            return commands(UserFiles.text(file)).read();
         }
         return new ImportSource.OnDisk(file, selected.flatMap(TextFormat::fileFormat));
     }
@@ -39,15 +39,17 @@ record ImportReader(Optional<TextFormat> selected, KeyNaming naming, TabAddresse
         if (selected.isPresent()) {
             return Readings.only(selected.get());
         }
-        return TextReaders.read(text, () -> commands(text), naming.separator(), options);
+        return TextReaders.read(text, commands(text), naming.separator(), options);
     }
 
     ImportSource read(String text, TextFormat format) throws InvalidFileException {
         Optional<FileFormat> asFile = format.fileFormat();
-        return asFile.isPresent() ? new ImportSource.Text(text, asFile.get()) : commands(text);
+        return asFile.isPresent()
+                ? new ImportSource.Text(text, asFile.get())
+                : commands(text).read();
     }
 
-    private ImportSource.Parsed commands(String text) throws InvalidFileException {
-        return PastedPuts.read(text, naming.hasTextPaths(), addresses, texts);
+    private ScriptText commands(String text) {
+        return new ScriptText(text, naming.hasTextPaths(), addresses, texts);
     }
 }

@@ -85,7 +85,7 @@ class ExportViewModelTest {
                         Loss.EMPTY_DIRECTORY, List.of("/app/empty")));
         Path file = Files.writeString(home.resolve("app.env"), "before");
         assertThat(write(file)).isEqualTo(new Written.Done(file));
-        assertThat(file).hasContent("port=1\ndb_host=h\n");
+        assertThat(file).hasContent("db_host=h\nport=1\n");
         assertThat(home.toFile().list()).containsExactly("app.env");
     }
 

@@ -59,6 +59,12 @@ class ImportReaderTest {
                 arguments(COMMANDS, "P=/a\nETCDCTL_USER='a:b' etcdctl put $P 1\n"),
                 arguments(COMMANDS, "etcdctl put a 'b:\n  c: 1'\n"),
                 arguments(ENV, "DIR=C:\\users"),
+                arguments(ENV, "APP_NAME=\"My Shop\"\nTIMEOUT=30 # seconds\nhttp_proxy=a"),
+                arguments(ENV, "USER=CORP\\tom"),
+                arguments(ENV, "PKGS=git curl wget"),
+                arguments(ENV, "CMD=etcdctl get a\nNOTE=see etcdctl"),
+                arguments(PROPERTIES, "db.url=a\\:b\nname=shop"),
+                arguments(YAML, "run: cd a && curl -f x\nnote:\n  a long text\nsteps:\n- curl -f y"),
                 arguments(PROPERTIES, "log.level=info\n"),
                 arguments(PROPERTIES, "! db\nlog.level = info # all\ndb/hosts=a,\\\n  b\n"),
                 arguments(COMMANDS, "    etcdctl put a/b 1\n"),
@@ -78,17 +84,20 @@ class ImportReaderTest {
 
     static List<Arguments> doubtfulTexts() {
         return List.of(
-                arguments("USER=CORP\\tom\nPORT=1 # default", "1 | .env: CORP\\tom | Properties: CORP\u21e5om"),
-                arguments("Z=1\nPORT = 2\nWAIT=30 # s\nA='x'", "3 | .env: 30 | Properties: 30 # s"),
-                arguments("A=1 \n", "1 | .env: 1 | Properties: 1\u2423"),
+                arguments("user=CORP\\tom\nPORT=1 # default", "1 | .env: CORP\\tom | Properties: CORP\u21e5om"),
+                arguments("Z=1\nPORT = 2\nwait=30 # s\nA='x'", "3 | .env: 30 | Properties: 30 # s"),
+                arguments("a=1 \n", "1 | .env: 1 | Properties: 1\u2423"),
                 arguments(
-                        "A=" + "x".repeat(99) + " #",
+                        "a=" + "x".repeat(99) + " #",
                         "1 | .env: \u2026%1$s | Properties: \u2026%1$s #".formatted("x".repeat(16))),
-                arguments("db.url=a\\:b", "1 | Properties: a:b | .env: a\\:b"),
-                arguments("A=1\nB='open", "2 | Properties: B = 'open | .env: an error"),
-                arguments("A=1\nB=`a`", "2 | Properties: B = `a` | .env: an error"),
+                arguments("db/url=a\\:b", "1 | Properties: a:b | .env: a\\:b"),
+                arguments("A=1\nb='open", "2 | Properties: b = 'open | .env: an error"),
+                arguments("A=1\nb=`a`", "2 | Properties: b = `a` | .env: an error"),
                 arguments("Run:\n    etcdctl put a 1\n", "1 | Commands: a = 1 | YAML: Run = etcdctl put a 1"),
                 arguments("Run:\r\n\r\n  $ curl -XPUT h/a", "1 | YAML: Run = $ curl -XPUT h/a | Commands: no key"),
+                arguments(
+                        "Run:\n  docker exec a curl h/b", "1 | YAML: Run = docker exec a curl h/b | Commands: no key"),
+                arguments("Run:\n  curl -H 'a: b'", "2 | YAML: Run/curl -H 'a = b' | Commands: no key"),
                 arguments("Check:\n  etcdctl get a", "1 | YAML: Check = etcdctl get a | Commands: no key"),
                 arguments("Set:\n  A=1\n  B=2", "1 | YAML: Set = A=1 B=2 | .env: an error"),
                 arguments("Run:\n  put a 1", "1 | Commands: a = 1 | YAML: Run = put a 1"),
@@ -116,7 +125,7 @@ class ImportReaderTest {
             text.append("K").append(i).append("=1\n");
         }
 
-        assertThat(readings(text + "LAST='a'").line()).isEqualTo(12_001);
+        assertThat(readings(text + "last='a'").line()).isEqualTo(12_001);
     }
 
     @ParameterizedTest
@@ -136,6 +145,10 @@ class ImportReaderTest {
                 "export ETCDCTL_API=3 && etcdctl member list | UNKNOWN_TEXT",
                 "https://example.com/?a=1 | UNKNOWN_TEXT",
                 "user=a~url:jdbc:h2:mem;MODE=a | UNKNOWN_TEXT",
+                "\"port\": 5432, | UNKNOWN_TEXT",
+                "Note: call me back~ | UNKNOWN_TEXT",
+                "A=1~B='open | UNCLOSED",
+                "a:~\u00a0 b: 1 | FALSE_INDENT",
                 "hello | UNKNOWN_TEXT"
             })
     void explainsATextThatNoReaderAccepts(String lines, String fault) {
@@ -169,7 +182,7 @@ class ImportReaderTest {
                 "/ | /app/db | etcdctl put host 1 | Full",
                 "/ | /app/db | {\"kvs\": [{\"key\": \"YS9i\", \"value\": \"MQ==\"}], \"count\": 1} | Full",
                 "/ | app/db | app/db/host=1 | Full",
-                "/ | app/db | app: {cache: {size: 1}} | Full",
+                "/ | app/db | {\"app\": {\"cache\": {\"size\": 1}}} | Full",
                 "/ | app/db | app=1 | Relative",
                 "/ | app/db | web/host=1 | Unclear",
                 "/ | app | {\"app/a\": 1, \"web/a\": 1} | Unclear",

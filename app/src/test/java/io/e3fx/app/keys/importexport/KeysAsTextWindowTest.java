@@ -19,6 +19,7 @@ import javafx.scene.input.DataFormat;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Copies keys as text, and imports pasted text. */
@@ -115,6 +116,26 @@ class KeysAsTextWindowTest extends KitWindow {
         driver.click("Create 1 key, overwrite 2 keys, delete 1 key");
         driver.expect("the list", () -> get("/shop/users/1/name").equals("carol"));
         assertThat(get("/shop/users/0/admin")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void pastedReferenceToAVariableIsNotSelected(ApiVersion api) {
+        put("/shop/a", "1");
+        cluster.putV2("/shop/a", "1");
+        openDirectory(api);
+        paste("""
+                HOST="db.lan" # primary
+                URL=pg://${HOST}/shop
+                ADMIN="$HOST:80"
+                LITERAL='${HOST}'
+                ESCAPED="\\${HOST}"
+                PASSWORD=pa$Word
+                """);
+
+        driver.expect("the selection", () -> driver.shows("Create 4 keys") && driver.shows("2 to check first"));
+        assertThat(driver.showsPartly("Variables are not expanded in 2 values: URL, ADMIN"))
+                .isTrue();
     }
 
     @Test
@@ -215,6 +236,19 @@ class KeysAsTextWindowTest extends KitWindow {
                 DB_PASSWORD='p#ss\\word'
                 MOTTO="fresh bread"
                 """);
+        driver.click("Create 4 keys");
+
+        driver.expect("the account", () -> get("/shop/DB_USER").equals("CORP\\tom"));
+        assertThat(get("/shop/DB_PORT")).isEqualTo("1433");
+        assertThat(get("/shop/DB_PASSWORD")).isEqualTo("p#ss\\word");
+        assertThat(get("/shop/MOTTO")).isEqualTo("fresh bread");
+    }
+
+    @Test
+    void asksAboutOtherNamesIfTheReadingsDiffer() {
+        put("/shop/a", "1");
+        openDirectory(ApiVersion.V3);
+        paste("user=CORP\\tom\n");
         driver.expect("the question", () -> driver.shows("Line 1 can be read in two ways."));
         assertThat(driver.shows("Properties: CORP\u21e5om")).isTrue();
         assertThat(driver.isUsable("#dialog-action")).isFalse();
@@ -224,12 +258,9 @@ class KeysAsTextWindowTest extends KitWindow {
         driver.settle();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("#import-reading-ENV");
-        driver.click("Create 4 keys");
+        driver.click("Create 1 key");
 
-        driver.expect("the account", () -> get("/shop/DB_USER").equals("CORP\\tom"));
-        assertThat(get("/shop/DB_PORT")).isEqualTo("1433");
-        assertThat(get("/shop/DB_PASSWORD")).isEqualTo("p#ss\\word");
-        assertThat(get("/shop/MOTTO")).isEqualTo("fresh bread");
+        driver.expect("the account", () -> get("/shop/user").equals("CORP\\tom"));
     }
 
     @Test

@@ -60,8 +60,18 @@ record RandomText(String text, Set<TextFormat> meanings) {
             return new RandomText(lines(random, "export %s=%s"), EnumSet.of(TextFormat.ENV));
         }
         String comment = pick(random, List.of("", "", "# database\n"));
-        String line = pick(random, List.of("%s=%s", "%s=%s", "%s = %s", "db.%s=%s", "  %s=%s"));
-        return new RandomText(comment + lines(random, line), EnumSet.of(TextFormat.ENV, TextFormat.PROPERTIES));
+        String line = pick(random, List.of("%s=%s", "%s=%s", "%s = %s", "  %s=%s"));
+        return switch (random.nextInt(3)) {
+            case 0 -> new RandomText(comment + lines(random, line), EnumSet.of(TextFormat.ENV));
+            case 1 -> {
+                String text = comment + lines(random, "db.%s=%s");
+                // Properties have no such escape.
+                yield new RandomText(
+                        text, EnumSet.of(text.contains("C:\\users") ? TextFormat.ENV : TextFormat.PROPERTIES));
+            }
+            default ->
+                new RandomText(comment + lines(random, "db_%s=%s"), EnumSet.of(TextFormat.ENV, TextFormat.PROPERTIES));
+        };
     }
 
     private static RandomText json(Random random) {

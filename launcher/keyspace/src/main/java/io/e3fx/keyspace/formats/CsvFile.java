@@ -18,6 +18,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  * gets a leading apostrophe, which is removed on import. Binary values are base64-encoded and marked in the encoding
  * column. Stateless.
  */
-final class CsvFile {
+final class CsvFile implements KeyFormat {
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final String BASE64 = "base64";
@@ -64,7 +65,38 @@ final class CsvFile {
     /** The longest lease that etcd grants. */
     private static final long MAX_TTL_SECONDS = 9_000_000_000L;
 
-    private CsvFile() {}
+    @Override
+    public String name() {
+        return "csv";
+    }
+
+    @Override
+    public List<String> extensions() {
+        return List.of("csv");
+    }
+
+    @Override
+    public Set<Trait> traits() {
+        return Set.of(Trait.TTLS, Trait.OFFERS_FULL_NAMES, Trait.BINARY_VALUES);
+    }
+
+    @Override
+    public Claim claim(Sample sample) {
+        if (!sample.keys().givesKeys()) {
+            return Claim.NONE;
+        }
+        return sample.keys().reports(Loss.ABOVE_HEADER) ? Claim.POSSIBLE : Claim.CERTAIN;
+    }
+
+    @Override
+    public boolean explains(Sample sample) throws IOException, InvalidFileException {
+        return hasHeader(sample.text());
+    }
+
+    @Override
+    public void write(Output keys, Writer out) throws IOException {
+        write(keys.entries(), out);
+    }
 
     /** Writes the table after a byte-order mark, without which spreadsheets do not detect UTF-8. */
     static void write(Iterable<FileEntry> entries, Writer out) throws IOException {
@@ -98,7 +130,9 @@ final class CsvFile {
      * Reads a table whose header has at least the columns {@code key} and {@code value}. Reports the columns that it
      * ignores, and the rows above the header.
      */
-    static void read(TextFile text, EntryCollector entries) throws IOException, InvalidFileException {
+    @Override
+    public void read(TextFile text, char keySeparator, EntryCollector entries)
+            throws IOException, InvalidFileException {
         Header header = header(text).orElseThrow(() -> new InvalidFileException(Fault.NO_COLUMNS));
         boolean isDbx = header.line().equals(DBX_HEADER);
         RowHandler handler = new RowHandler(header.separator().length() > 1);

@@ -1,9 +1,15 @@
 package io.e3fx.keyspace.formats;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -11,7 +17,7 @@ import java.util.regex.Pattern;
  * Reads and writes keys as variables in a {@code .env} file, which a shell and docker compose read alike. A value with
  * metacharacters is single-quoted if it can be, and otherwise double-quoted and escaped. Stateless.
  */
-final class EnvFile {
+final class EnvFile implements KeyFormat {
 
     private static final Pattern SAFE = Pattern.compile("[\\w./:@%+,-]*");
 
@@ -28,17 +34,68 @@ final class EnvFile {
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\([nrt\\\\\"$`])");
 
+    private static final Pattern REFERENCE = Pattern.compile("\\$(\\{?)([A-Za-z_]\\w*+)");
+
     private static final Pattern NOT_VARIABLE = Pattern.compile("\\W|^(?=\\d|$)");
 
-    private EnvFile() {}
+    @Override
+    public String name() {
+        return "env";
+    }
+
+    @Override
+    public List<String> extensions() {
+        return List.of("env");
+    }
+
+    @Override
+    public Set<Trait> traits() {
+        return Set.of(Trait.LINES);
+    }
+
+    @Override
+    public boolean isUsualName(String fileName) {
+        return fileName.startsWith(".env");
+    }
+
+    @Override
+    public Claim claim(Sample sample) {
+        // The reader takes all that precedes an equals sign for a name, also most of a URL.
+        boolean hasStrayColon = sample.separator() != ':' && sample.keys().hasName(name -> name.contains(":"));
+        return sample.keys().givesKeys() && !hasStrayColon ? Claim.POSSIBLE : Claim.NONE;
+    }
+
+    @Override
+    public boolean explains(Sample sample) {
+        return hasWrongQuote(sample.keys()) || sample.keys().failsWith(Fault.DUPLICATE_KEY);
+    }
+
+    static boolean hasWrongQuote(ReadAttempt attempt) {
+        return attempt.failsWith(Fault.UNCLOSED) || attempt.failsWith(Fault.BACKTICKS);
+    }
+
+    static boolean startsWithAssignment(String text) {
+        Matcher start = START.matcher(text);
+        return start.lookingAt() && !start.group(1).contains(":");
+    }
+
+    static boolean isUpperCaseVariable(String name) {
+        return variable(name).toUpperCase(Locale.ROOT).equals(name);
+    }
+
+    @Override
+    public String validName(String name, char separator) {
+        return variable(name);
+    }
 
     /** Converts a key name to a variable name, replacing invalid characters with underscores. */
     static String variable(String name) {
         return NOT_VARIABLE.matcher(name).replaceAll("_");
     }
 
-    static void write(Iterable<FileEntry> entries, Writer out) throws IOException {
-        for (FileEntry entry : entries) {
+    @Override
+    public void write(Output keys, Writer out) throws IOException {
+        for (FileEntry entry : keys.entries()) {
             out.write(entry.name().text() + "=" + quoted(entry.value().text()) + "\n");
         }
     }
@@ -51,8 +108,13 @@ final class EnvFile {
     }
 
     /** In double quotes, a shell needs a backslash before a backtick, and docker compose keeps that backslash. */
-    static boolean canQuote(String value) {
-        return fitsSingleQuotes(value) || !value.contains("`");
+    @Override
+    public Optional<Loss> misfit(Bytes value) {
+        if (!value.isText() || value.indexOf('\0', 0) >= 0) {
+            return Optional.of(Loss.BYTES);
+        }
+        boolean canQuote = fitsSingleQuotes(value.text()) || value.indexOf('`', 0) < 0;
+        return canQuote ? Optional.empty() : Optional.of(Loss.UNQUOTABLE);
     }
 
     /** For docker compose, an odd number of backslashes escapes the closing quote. */
@@ -60,12 +122,20 @@ final class EnvFile {
         return !value.contains("'") && !PropertiesFile.endsInEscape(value);
     }
 
-    static void read(Reader in, EntryCollector entries) throws IOException, InvalidFileException {
+    @Override
+    public void read(TextFile text, char separator, EntryCollector entries) throws IOException, InvalidFileException {
+        try (Reader in = text.open()) {
+            read(in, entries);
+        }
+    }
+
+    private static void read(Reader in, EntryCollector entries) throws IOException, InvalidFileException {
+        Set<Integer> assigned = new HashSet<>();
         int line = 1;
         for (StringBuilder text = new StringBuilder(); appendLine(in, text, line); text.setLength(0)) {
             String content = text.toString().strip();
             if (!content.isEmpty() && !content.startsWith("#")) {
-                readVariable(in, text, line, entries);
+                readVariable(in, text, line, assigned, entries);
             }
             line += (int) text.chars().filter(c -> c == '\n').count();
         }
@@ -74,14 +144,20 @@ final class EnvFile {
     /**
      * Reads the variable assignment whose first line is in {@code text}. If a quoted value spans several lines, reads
      * those lines from {@code in} and appends them to {@code text}.
+     *
+     * @param assigned the hash codes of the first names, which bounds the memory
      */
-    private static void readVariable(Reader in, StringBuilder text, int line, EntryCollector entries)
+    private static void readVariable(
+            Reader in, StringBuilder text, int line, Set<Integer> assigned, EntryCollector entries)
             throws IOException, InvalidFileException {
         Matcher start = START.matcher(text);
         if (!start.lookingAt()) {
             throw new InvalidFileException(Fault.NO_NAME, line);
         }
         String name = start.group(1);
+        if (assigned.size() < FileLimits.MAX_KEYS) {
+            assigned.add(name.hashCode());
+        }
         char quote = start.end() < text.length() ? text.charAt(start.end()) : ' ';
         if (quote == '`') {
             // Node's dotenv reads a quote, docker compose an ordinary character, and a shell a command.
@@ -90,6 +166,7 @@ final class EnvFile {
         if (quote != '\'' && quote != '"') {
             String value = COMMENT.matcher(text.substring(start.start(2))).replaceFirst("");
             entries.add(new FileEntry(name, value.strip()), line);
+            reportReference(name, value, assigned, entries);
             if (APPARENT_COMMENT.matcher(value).find()) {
                 entries.addLoss(Loss.APPARENT_COMMENT, name);
             }
@@ -101,9 +178,24 @@ final class EnvFile {
         }
         String value = text.substring(start.end() + 1, close);
         entries.add(new FileEntry(name, quote == '"' ? unescaped(value) : value), line);
+        if (quote == '"') {
+            reportReference(name, ESCAPE.matcher(value).replaceAll(" "), assigned, entries);
+        }
         // Warn that \n, \r and \t are ambiguous: most dotenv readers expand these escapes, but a shell does not.
         if (quote == '"' && ESCAPE.matcher(value).results().anyMatch(escape -> "nrt".contains(escape.group(1)))) {
             entries.addLoss(Loss.ESCAPES, name);
+        }
+    }
+
+    /** Without braces, a dollar sign is often part of a password, so it counts only before a name of this file. */
+    private static void reportReference(String name, String value, Set<Integer> assigned, EntryCollector entries) {
+        boolean hasReference = REFERENCE
+                .matcher(value)
+                .results()
+                .anyMatch(found -> !found.group(1).isEmpty()
+                        || assigned.contains(found.group(2).hashCode()));
+        if (hasReference) {
+            entries.addLoss(Loss.VARIABLE, name);
         }
     }
 

@@ -143,25 +143,7 @@ public record Export(
     void write(Writer out, BooleanSupplier shouldStop, IntConsumer progress) throws IOException {
         Iterable<FileEntry> some = until(shouldStop, progress, Spool.Item::entry);
         Iterable<Spool.Item<FileEntry>> nested = until(shouldStop, progress, item -> item);
-        switch (format) {
-            case NESTED_JSON -> JsonFile.writeNested(nested, top, separator, out);
-            case FLAT_JSON -> JsonFile.writeFlat(some, out);
-            case ETCDCTL -> JsonFile.writeEtcdctl(some, out);
-            case YAML -> YamlFile.write(nested, top, separator, out);
-            case ENV -> EnvFile.write(some, out);
-            case PROPERTIES -> PropertiesFile.write(some, out);
-            case CSV -> CsvFile.write(some, out);
-            case KUBERNETES -> {
-                for (FileEntry entry : some) {
-                    out.append("---\n").append(entry.value().text());
-                }
-            }
-            case FOLDER -> {
-                for (FileEntry entry : some) {
-                    out.append(entry.name().text()).append('\n');
-                }
-            }
-        }
+        format.definition().write(new KeyFormat.Output(some, nested, top, separator), out);
     }
 
     private <T> Iterable<T> until(

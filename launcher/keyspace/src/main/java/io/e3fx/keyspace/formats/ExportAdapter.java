@@ -4,16 +4,14 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.formats.FileContents.Naming;
+import io.e3fx.keyspace.formats.KeyFormat.Trait;
 import io.e3fx.keyspace.syntax.Formats;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Adapts keys to an export format. It reports data that the format cannot represent as losses, replaces invalid names,
@@ -27,7 +25,6 @@ public final class ExportAdapter {
     private final LeasedKeys leased;
     private final char separator;
     private final String filler;
-    private final Pattern separatorPattern;
     private final Losses.Collector losses;
 
     /**
@@ -51,7 +48,6 @@ public final class ExportAdapter {
         this.format = format;
         this.separator = separator;
         this.filler = String.valueOf(UniqueNames.filler(format, separator));
-        this.separatorPattern = Pattern.compile(Pattern.quote(String.valueOf(separator)));
         this.losses = new Losses.Collector(losses);
     }
 
@@ -62,7 +58,7 @@ public final class ExportAdapter {
         try {
             ExportAdapter fitting = new ExportAdapter(format, leased, separator, source.losses());
             boolean isFull = format.writesFullNames(names);
-            String top = isFull && format.isTree() ? topName(source) : "";
+            String top = isFull && format.has(Trait.TREE) ? topName(source) : "";
             if (top.isEmpty()) {
                 fitting.adapt(source, isFull ? Naming.WHOLE : Naming.RELATIVE, entry -> entry, entries);
             } else {
@@ -197,49 +193,24 @@ public final class ExportAdapter {
     }
 
     private Optional<Loss> misfit(FileEntry entry) {
-        if (!isRepresentable(entry)) {
-            return Optional.of(Loss.BYTES);
-        }
-        boolean isUnquotable =
-                format == FileFormat.ENV && !EnvFile.canQuote(entry.value().text());
-        return isUnquotable ? Optional.of(Loss.UNQUOTABLE) : Optional.empty();
-    }
-
-    private boolean isRepresentable(FileEntry entry) {
-        boolean isValuePossible = format.supportsBinary()
-                || (entry.value().isText()
-                        && !(format == FileFormat.ENV && entry.value().indexOf('\0', 0) >= 0));
-        boolean isNameText = isTextName(entry.name());
-        boolean isDeep = format.isTree()
+        boolean isNamePossible = isTextName(entry.name()) || format.has(Trait.BINARY_NAMES);
+        boolean isDeep = format.has(Trait.TREE)
                 && entry.name().text().chars().filter(c -> c == separator).count() >= Formats.MAX_DEPTH - 1;
-        return isValuePossible && (isNameText || format == FileFormat.ETCDCTL) && !isDeep;
+        return isNamePossible && !isDeep ? format.definition().misfit(entry.value()) : Optional.of(Loss.BYTES);
     }
 
     private String name(FileEntry entry) {
-        String name = entry.name().text();
-        return switch (format) {
-            case ENV -> EnvFile.variable(name);
-            case FOLDER -> {
-                String path = separatorPattern
-                        .splitAsStream(name)
-                        .map(part -> UserFiles.fileName(part).replace(String.valueOf(separator), filler))
-                        .collect(Collectors.joining(String.valueOf(separator)));
-                yield path.isEmpty() ? filler : path;
-            }
-            case NESTED_JSON, FLAT_JSON, YAML, PROPERTIES, CSV, ETCDCTL, KUBERNETES -> name;
-        };
+        return format.definition().validName(entry.name().text(), separator);
     }
 
+    /** The entries of a flat format stay in key order. */
     private Bytes sortKey(String name) {
-        return switch (format) {
-            case NESTED_JSON, YAML -> {
-                String[] names = NestedWriter.split(name, separator);
-                names[names.length - 1] = "";
-                yield Bytes.of(String.join("\0", names));
-            }
-            case PROPERTIES -> Bytes.of(name.getBytes(StandardCharsets.UTF_16BE));
-            case FLAT_JSON, ENV, CSV, ETCDCTL, FOLDER, KUBERNETES -> Bytes.EMPTY;
-        };
+        if (!format.supportsLists()) {
+            return Bytes.EMPTY;
+        }
+        String[] names = NestedWriter.split(name, separator);
+        names[names.length - 1] = "";
+        return Bytes.of(String.join("\0", names));
     }
 
     /**

@@ -1,50 +1,56 @@
 package io.e3fx.keyspace.formats;
 
+import io.e3fx.keyspace.formats.KeyFormat.Trait;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The import and export formats. */
+// The formats have no state.
+@SuppressWarnings("ImmutableEnumChecker")
 public enum FileFormat {
     /** Directories are nested objects. */
-    NESTED_JSON("json"),
+    NESTED_JSON(new JsonFile.Tree()),
     /** A single object with one property per key path. */
-    FLAT_JSON("json"),
-    YAML("yaml"),
-    ENV("env"),
-    PROPERTIES("properties"),
-    CSV("csv"),
+    FLAT_JSON(new JsonFile.Flat()),
+    YAML(new YamlFile()),
+    ENV(new EnvFile()),
+    PROPERTIES(new PropertiesFile()),
+    CSV(new CsvFile()),
     /** The output format of {@code etcdctl get --prefix -w json}. */
-    ETCDCTL("json"),
-    /** A file for each key. */
-    FOLDER(""),
-    /** Kubernetes objects for {@code kubectl apply}. It has no keys, so it cannot be imported. */
-    KUBERNETES("yaml");
+    ETCDCTL(new JsonFile.Etcdctl()),
+    FOLDER(new KeyFolder()),
+    KUBERNETES(new ManifestFile());
 
-    private final String extension;
+    private final KeyFormat definition;
 
-    FileFormat(String extension) {
-        this.extension = extension;
+    FileFormat(KeyFormat definition) {
+        this.definition = definition;
+    }
+
+    KeyFormat definition() {
+        return definition;
     }
 
     /** Returns the file extension without the dot; empty for a folder. */
     public String extension() {
-        return extension;
+        return definition.extensions().stream().findFirst().orElse("");
     }
 
     /** Returns the format that a file's name indicates. Every {@code .json} file counts as {@code NESTED_JSON}. */
     public static Optional<FileFormat> ofName(String fileName) {
         String name = fileName.toLowerCase(Locale.ROOT);
-        String extension = name.substring(name.lastIndexOf('.') + 1).replace("yml", "yaml");
-        return Stream.of(values())
-                .filter(format -> format != FOLDER && format != KUBERNETES && format.extension.equals(extension))
-                .findFirst()
-                .or(() -> name.startsWith(".env") ? Optional.of(ENV) : Optional.empty());
+        String extension = name.substring(name.lastIndexOf('.') + 1);
+        return Stream.concat(
+                        Stream.of(values())
+                                .filter(format -> format.definition.extensions().contains(extension)),
+                        Stream.of(values()).filter(format -> format.definition.isUsualName(name)))
+                .findFirst();
     }
 
     /** The value of {@code --format}. */
     public String optionName() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return definition.name();
     }
 
     public static Optional<FileFormat> ofOption(String name) {
@@ -53,29 +59,29 @@ public enum FileFormat {
                 .findFirst();
     }
 
-    public boolean supportsTtl() {
-        return this == CSV;
+    /** Whether an import can read a file in this format. */
+    public boolean isReadable() {
+        return !has(Trait.NOT_READABLE);
     }
 
-    /** Whether an export can have either full or relative names. etcdctl's format always has full ones. */
+    public boolean supportsTtl() {
+        return has(Trait.TTLS);
+    }
+
+    /** Whether an export can have either full or relative names. */
     public boolean offersFullNames() {
-        return this == NESTED_JSON || this == FLAT_JSON || this == YAML || this == CSV;
+        return has(Trait.OFFERS_FULL_NAMES);
     }
 
     public boolean writesFullNames(KeyNames wanted) {
-        return this == ETCDCTL || (wanted == KeyNames.FULL && offersFullNames());
+        return has(Trait.ONLY_FULL_NAMES) || (wanted == KeyNames.FULL && offersFullNames());
     }
 
     public boolean supportsLists() {
-        return this == NESTED_JSON || this == YAML;
+        return has(Trait.LISTS);
     }
 
-    boolean supportsBinary() {
-        return this == YAML || this == CSV || this == ETCDCTL || this == FOLDER;
-    }
-
-    /** Whether the format is hierarchical. */
-    boolean isTree() {
-        return this == NESTED_JSON || this == YAML || this == FOLDER;
+    boolean has(Trait trait) {
+        return definition.traits().contains(trait);
     }
 }

@@ -1,9 +1,11 @@
 package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
+import java.io.IOException;
 import java.io.Writer;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -14,8 +16,8 @@ import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.core.util.Separators;
 
-/** Writes keys as nested JSON, flat JSON, or the output of {@code etcdctl get -w json}. Stateless. */
-final class JsonFile {
+/** Nested JSON, flat JSON, and the output of {@code etcdctl get -w json}. They share one reader. Stateless. */
+abstract class JsonFile implements KeyFormat {
 
     /** After a failure, Jackson must not close the open brackets, or a part of the keys would look complete. */
     private static final JsonFactory FACTORY =
@@ -23,15 +25,87 @@ final class JsonFile {
 
     private JsonFile() {}
 
-    static void writeNested(Iterable<Spool.Item<FileEntry>> entries, String top, char separator, Writer text) {
-        writeObject(text, out -> new Nested(out).write(entries, top, separator));
+    static final class Tree extends JsonFile {
+        @Override
+        public String name() {
+            return "nested-json";
+        }
+
+        @Override
+        public List<String> extensions() {
+            return List.of("json");
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return Set.of(Trait.OFFERS_FULL_NAMES, Trait.TREE, Trait.LISTS);
+        }
+
+        @Override
+        public void write(Output keys, Writer out) throws IOException {
+            writeObject(out, json -> new Nested(json).write(keys.items(), keys.top(), keys.separator()));
+        }
     }
 
-    static void writeFlat(Iterable<FileEntry> entries, Writer text) {
-        writeObject(
-                text,
-                out -> entries.forEach(entry -> out.writeStringProperty(
-                        entry.name().text(), entry.value().text())));
+    static final class Flat extends JsonFile {
+        @Override
+        public String name() {
+            return "flat-json";
+        }
+
+        @Override
+        public List<String> extensions() {
+            return List.of("json");
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return Set.of(Trait.OFFERS_FULL_NAMES);
+        }
+
+        @Override
+        public void write(Output keys, Writer out) throws IOException {
+            writeObject(
+                    out,
+                    json -> keys.entries()
+                            .forEach(entry -> json.writeStringProperty(
+                                    entry.name().text(), entry.value().text())));
+        }
+    }
+
+    static final class Etcdctl extends JsonFile {
+        @Override
+        public String name() {
+            return "etcdctl";
+        }
+
+        @Override
+        public List<String> extensions() {
+            return List.of("json");
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return Set.of(Trait.ONLY_FULL_NAMES, Trait.BINARY_VALUES, Trait.BINARY_NAMES);
+        }
+
+        @Override
+        public void write(Output keys, Writer out) throws IOException {
+            writeEtcdctl(keys.entries(), out);
+        }
+    }
+
+    @Override
+    public void read(TextFile text, char separator, EntryCollector entries) throws IOException, InvalidFileException {
+        if (!KeyFiles.startsLikeJson(text) && KeyFiles.isScript(text)) {
+            throw new InvalidFileException(Fault.SCRIPT);
+        }
+        JsonReader.read(KeyFiles.checked(text, entries), separator, entries);
+    }
+
+    @Override
+    public Claim claim(Sample sample) throws IOException {
+        return KeyFiles.startsLikeJson(sample.text()) ? Claim.CERTAIN : Claim.NONE;
     }
 
     static void writeEtcdctl(Iterable<FileEntry> entries, Writer text) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -73,7 +74,7 @@ public final class KeyFiles {
     private static void readText(ImportSource.Text source, char separator, EntryCollector entries)
             throws InvalidFileException {
         try {
-            parse(open(source.text()), source.format(), separator, entries);
+            parse(open(source.text()), source.format().definition(), separator, entries);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -114,7 +115,7 @@ public final class KeyFiles {
             FileFormat format = file.format().isPresent()
                     ? file.format().get()
                     : format(file.path().getFileName().toString(), text);
-            parse(text, format, separator, entries);
+            parse(text, format.definition(), separator, entries);
         } catch (IOException e) {
             throw UserFiles.unreadable(file.path(), e);
         }
@@ -142,39 +143,36 @@ public final class KeyFiles {
             if (format.isEmpty() && !startsLikeJson(text)) {
                 throw new InvalidFileException(isScript(text) ? Fault.SCRIPT : Fault.UNKNOWN_INPUT);
             }
-            parse(text, format.orElse(FileFormat.NESTED_JSON), separator, entries);
+            parse(text, format.orElse(FileFormat.NESTED_JSON).definition(), separator, entries);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    static void parse(TextFile text, FileFormat format, char separator, EntryCollector entries)
+    static void parse(TextFile text, KeyFormat format, char separator, EntryCollector entries)
             throws IOException, InvalidFileException {
         entries.beginFile(text.length());
-        boolean isLineBased = format == FileFormat.ENV || format == FileFormat.PROPERTIES;
+        boolean isLineBased = format.traits().contains(KeyFormat.Trait.LINES);
         if (!isLineBased && text.isBlank()) {
             throw new InvalidFileException(Fault.EMPTY_FILE);
         }
         if (!isLineBased && text.startsWith('`')) {
             throw new InvalidFileException(Fault.CODE_FENCE);
         }
-        if (format == FileFormat.NESTED_JSON && !startsLikeJson(text) && isScript(text)) {
-            throw new InvalidFileException(Fault.SCRIPT);
-        }
-        if (format != FileFormat.YAML) {
+        if (!format.traits().contains(KeyFormat.Trait.DOCUMENTS)) {
             entries.options().requireDocuments(1);
         }
-        switch (format) {
-            case YAML, KUBERNETES -> YamlReader.read(checked(text, entries), separator, entries);
-            case PROPERTIES -> PropertiesFile.read(text, entries);
-            case CSV -> CsvFile.read(text, entries);
-            case ENV -> {
-                try (BufferedReader in = text.open()) {
-                    EnvFile.read(in, entries);
-                }
-            }
-            case NESTED_JSON, FLAT_JSON, ETCDCTL, FOLDER -> JsonReader.read(checked(text, entries), separator, entries);
+        format.read(text, separator, entries);
+    }
+
+    /** Whether the first of several lines is only a key, or the command itself. */
+    static boolean startsLikeOutputOfGet(String content, Predicate<String> namesProgram) {
+        List<String> lines = content.strip().lines().limit(2).toList();
+        if (lines.size() < 2) {
+            return false;
         }
+        String first = lines.getFirst();
+        return first.matches("[\\w/][^\\s=,;]*+(?<!:)") || (namesProgram.test(first) && first.contains(" get "));
     }
 
     private static void rejectEtcdctlOutput(TextFile.Source source) throws IOException, InvalidFileException {
@@ -204,7 +202,7 @@ public final class KeyFiles {
         throw new InvalidFileException(Fault.UNKNOWN, fileName);
     }
 
-    private static boolean isScript(TextFile text) throws IOException {
+    static boolean isScript(TextFile text) throws IOException {
         try (BufferedReader in = text.open()) {
             CharBuffer start = CharBuffer.allocate(MAX_SCRIPT_START_CHARS);
             return in.read(start) > 0 && SCRIPT.matcher(start.flip()).find();
@@ -219,7 +217,7 @@ public final class KeyFiles {
         }
     }
 
-    private static TextFile checked(TextFile text, EntryCollector entries) throws InvalidFileException {
+    static TextFile checked(TextFile text, EntryCollector entries) throws InvalidFileException {
         if (entries.isBounded() && text.length() > FileLimits.MAX_CHARACTERS) {
             throw new InvalidFileException(Fault.TOO_LONG, FileLimits.MAX_CHARACTERS);
         }

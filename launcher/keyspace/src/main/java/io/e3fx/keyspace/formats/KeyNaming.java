@@ -42,7 +42,8 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
      * @param mayOmit tests whether the file may have omitted a key, so that the key's absence does not prove that the
      *     source cluster lacked it
      */
-    public record Wanted(Subtree subtree, Predicate<TreePath> mayOmit, FileLists lists, Losses losses) {}
+    public record Wanted(
+            Subtree subtree, Predicate<TreePath> mayOmit, FileLists lists, Set<Key> unexpanded, Losses losses) {}
 
     /**
      * Maps the entries of a file to keys in this cluster.
@@ -77,6 +78,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
                 Subtree.of(keys),
                 mayOmit(contents, placement, top),
                 new FileLists(placement.keys(contents.lists()), separator),
+                placement.unexpanded(contents.losses()),
                 losses.losses());
     }
 

@@ -68,6 +68,8 @@ public enum Loss {
      * literally.
      */
     ESCAPES,
+    /** The value refers to a variable, which is not expanded. */
+    VARIABLE,
     /** A property is imported without backslashes that escape nothing. The name of this loss lists them after its own. */
     BACKSLASHES,
     /**

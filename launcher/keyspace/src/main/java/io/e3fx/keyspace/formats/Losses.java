@@ -36,6 +36,7 @@ public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
             Loss.ABOVE_HEADER,
             Loss.FIELD,
             Loss.BACKSLASHES,
+            Loss.VARIABLE,
             Loss.PUT,
             Loss.VALUES,
             Loss.LINE,

@@ -5,6 +5,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.FileContents.Naming;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The rule that turns a name in a file and a prefix into a key, and {@linkplain #name its inverse}. Immutable.
@@ -103,6 +104,11 @@ record Placement(Bytes prefix, char separator, Naming naming, boolean doublesSep
 
     List<Key> keys(List<Bytes> names) {
         return names.stream().map(name -> new Key(key(name))).toList();
+    }
+
+    Set<Key> unexpanded(Losses losses) {
+        List<String> names = losses.names().getOrDefault(Loss.VARIABLE, List.of());
+        return Set.copyOf(keys(names.stream().map(Bytes::of).toList()));
     }
 
     /** Returns the name that an export gives a key that starts with the prefix. */

@@ -10,12 +10,13 @@ import java.io.Writer;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Reads and writes keys as a Java properties file, using the JDK's implementation. Stateless. */
-final class PropertiesFile {
+final class PropertiesFile implements KeyFormat {
 
     private static final Pattern NO_ENTRY = Pattern.compile("[ \\t\\f]*+([#!].*)?", Pattern.DOTALL);
 
@@ -26,11 +27,30 @@ final class PropertiesFile {
 
     private static final Pattern QUOTED = Pattern.compile("([\"']).*\\1");
 
-    private PropertiesFile() {}
+    @Override
+    public String name() {
+        return "properties";
+    }
+
+    @Override
+    public List<String> extensions() {
+        return List.of("properties");
+    }
+
+    @Override
+    public Set<Trait> traits() {
+        return Set.of(Trait.LINES);
+    }
+
+    @Override
+    public boolean explains(Sample sample) {
+        return sample.keys().failsWith(Fault.ESCAPE) || sample.keys().failsWith(Fault.DUPLICATE_KEY);
+    }
 
     /** Writes only ASCII, which every Java version can read. */
-    static void write(Iterable<FileEntry> entries, Writer out) throws IOException {
-        for (FileEntry entry : entries) {
+    @Override
+    public void write(Output keys, Writer out) throws IOException {
+        for (FileEntry entry : keys.entries()) {
             out.write(line(entry.name().text(), entry.value().text()));
         }
     }
@@ -62,12 +82,16 @@ final class PropertiesFile {
      * Reads a properties file into {@code entries}. Each entry is parsed separately, because {@link Properties} would
      * report neither line numbers nor duplicate keys for a whole file.
      */
-    static void read(TextFile text, EntryCollector entries) throws IOException, InvalidFileException {
+    @Override
+    public void read(TextFile text, char separator, EntryCollector entries) throws IOException, InvalidFileException {
         read(text, false, entries);
     }
 
     /** Reads only {@code name=value} entries, and rejects a text with others. Without this, any prose is properties. */
-    static void readAssignments(TextFile text, EntryCollector entries) throws IOException, InvalidFileException {
+    @Override
+    public void tryRead(TextFile text, char separator, EntryCollector entries)
+            throws IOException, InvalidFileException {
+        entries.beginFile(text.length());
         read(text, true, entries);
     }
 

@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.StreamSupport;
 
 /** What one reader makes of a text: its keys, in temporary storage, or its fault. Confined to one thread. */
 final class ReadAttempt implements AutoCloseable {
@@ -82,6 +84,22 @@ final class ReadAttempt implements AutoCloseable {
 
     /** Returns the earliest key that the other attempt lacks, or gives another value. */
     Optional<Spool.Item<FileEntry>> firstKeyNotIn(ReadAttempt other) {
+        return firstKeyNotIn(other, _ -> false);
+    }
+
+    /** Whether the other attempt has all of these keys with the same values, except for some names. */
+    boolean differsOnlyIn(Predicate<String> names, ReadAttempt other) {
+        return firstKeyNotIn(other, names).isEmpty();
+    }
+
+    /** Whether a key that starts on one of the lines, numbered from 1, has such a value. */
+    boolean hasValue(IntPredicate lines, Predicate<String> test) {
+        return StreamSupport.stream(keys.spliterator(), false)
+                .anyMatch(key -> lines.test((int) key.rank())
+                        && test.test(key.entry().value().text()));
+    }
+
+    private Optional<Spool.Item<FileEntry>> firstKeyNotIn(ReadAttempt other, Predicate<String> ignored) {
         Iterator<Spool.Item<FileEntry>> others = other.keys.iterator();
         Spool.Item<FileEntry> counterpart = null;
         Spool.Item<FileEntry> first = null;
@@ -90,7 +108,8 @@ final class ReadAttempt implements AutoCloseable {
                 counterpart = others.next();
             }
             boolean isShared = counterpart != null && counterpart.entry().equals(key.entry());
-            if (!isShared && (first == null || key.rank() < first.rank())) {
+            boolean isEarlier = first == null || key.rank() < first.rank();
+            if (!isShared && isEarlier && !ignored.test(key.sortKey().text())) {
                 first = key;
             }
         }

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -34,6 +35,7 @@ public final class SpooledFile implements AutoCloseable {
     private final char separator;
     private final Losses losses;
     private final List<Key> lists;
+    private final Set<Key> unexpanded;
     private final Predicate<TreePath> mayOmit;
     private final SourceDirectory sourceDirectory;
     private long keyCount;
@@ -92,6 +94,7 @@ public final class SpooledFile implements AutoCloseable {
                 warnings.add(Loss.NO_KEYS, "");
             }
             mayOmit = naming.mayOmit(found.contents(), placement, naming.top(placement.prefix()));
+            unexpanded = placement.unexpanded(found.contents().losses());
             lists = placement.keys(found.contents().lists());
             losses = found.contents().losses().plus(warnings.losses());
         } catch (UncheckedIOException e) {
@@ -156,7 +159,7 @@ public final class SpooledFile implements AutoCloseable {
     }
 
     public FileTraits traits() {
-        return new FileTraits(!lists.isEmpty(), keyCount > 0 && !hasLeadingSeparator, sourceDirectory);
+        return new FileTraits(!lists.isEmpty(), keyCount > 0 && !hasLeadingSeparator, sourceDirectory, unexpanded);
     }
 
     public Losses losses() {

@@ -1,25 +1,27 @@
 package io.e3fx.keyspace.formats;
 
 import static io.e3fx.keyspace.formats.TextFormat.COMMANDS;
-import static io.e3fx.keyspace.formats.TextFormat.CSV;
 import static io.e3fx.keyspace.formats.TextFormat.ENV;
-import static io.e3fx.keyspace.formats.TextFormat.JSON;
 import static io.e3fx.keyspace.formats.TextFormat.PROPERTIES;
 import static io.e3fx.keyspace.formats.TextFormat.YAML;
 
 import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
+import io.e3fx.keyspace.formats.KeyFormat.Claim;
+import io.e3fx.keyspace.formats.KeyFormat.Sample;
 import io.e3fx.keyspace.formats.Readings.Reading;
 import io.e3fx.keyspace.syntax.Format;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -28,24 +30,28 @@ import java.util.stream.Stream;
  */
 public final class TextReaders {
 
-    /** Reads the text as a script. */
-    @FunctionalInterface
+    /** The reader of scripts, which alone knows commands. */
     public interface Commands {
+        /** Reads the text as a script. */
         ImportSource.Parsed read() throws InvalidFileException;
+
+        Calls calls();
+
+        /** Whether a part of the text names a program with which people call etcd. */
+        boolean namesProgram(String part);
     }
 
-    /** The programs with which people call etcd. */
-    private static final Pattern PROGRAM = Pattern.compile("(?:(?:etcdctl|\\bcurl)(?:\\.exe)?|e3fx ctl) ");
+    /**
+     * What the text does with etcdctl, if it is a script.
+     *
+     * @param isConfigured whether a line that runs it also sets one of its variables
+     */
+    public record Calls(boolean runs, boolean mayWrite, boolean isConfigured) {
+        public static final Calls NONE = new Calls(false, false, false);
+    }
 
-    /** YAML takes the lines below a heading for its value, whatever they are. */
-    private static final String HEADING = ":[ \\t\\r]*+\\n\\s*+";
-
-    private static final Pattern COMMAND_BELOW_HEADING = Pattern.compile(HEADING + "(?:\\$ )?(?:sudo )?" + PROGRAM);
-    private static final Pattern ASSIGNMENT_BELOW_HEADING = Pattern.compile(HEADING + "(?:export )?[\\w./-]++ ?=");
-
-    /** A line that assigns one word to a variable, and then calls etcdctl. The group is the variable. */
-    private static final Pattern COMMAND_AFTER_VARIABLE = Pattern.compile(
-            "(?m)^[\\uFEFF \\t]*+(?:export )?(\\w++)=(?:\"[^\"\\n]*+\"|'[^'\\n]*+'|[^\\s\"'])*+ [^#\\n]*?etcdctl(?:\\.exe)? ");
+    private static final List<TextFormat> FILE_FORMATS =
+            Stream.of(TextFormat.values()).filter(format -> format != COMMANDS).toList();
 
     private final String content;
     private final TextFile text;
@@ -87,157 +93,104 @@ public final class TextReaders {
     }
 
     private void read(TextFormat format, EntryCollector entries) throws IOException, InvalidFileException {
-        switch (format) {
-            case COMMANDS -> entries.addAll(commands.read());
-            case PROPERTIES -> {
-                entries.beginFile(text.length());
-                PropertiesFile.readAssignments(text, entries);
-            }
-            case JSON, YAML, CSV, ENV ->
-                KeyFiles.parse(text, format.fileFormat().orElseThrow(), separator, entries);
+        if (format == COMMANDS) {
+            entries.addAll(commands.read());
+        } else {
+            definition(format).tryRead(text, separator, entries);
         }
     }
 
+    private static KeyFormat definition(TextFormat format) {
+        return format.fileFormat().orElseThrow().definition();
+    }
+
+    private Sample sample(TextFormat format) {
+        return new Sample(content, text, () -> as(format), separator, commands::namesProgram);
+    }
+
     private List<TextFormat> possibleFormats() throws IOException {
-        // JSON and a table name their format at their start, so a command in them is a value.
-        if (KeyFiles.startsLikeJson(text)) {
-            boolean isScript = mayBeCommands() && as(JSON).fault().isPresent();
-            return List.of(isScript ? COMMANDS : JSON);
+        Calls calls = commands.calls();
+        List<TextFormat> formats = new ArrayList<>();
+        for (TextFormat format : FILE_FORMATS) {
+            Claim claim = definition(format).claim(sample(format));
+            if (claim == Claim.CERTAIN) {
+                boolean isScript = calls.mayWrite() && as(format).fault().isPresent();
+                return List.of(isScript ? COMMANDS : format);
+            }
+            if (claim == Claim.POSSIBLE) {
+                formats.add(format);
+            }
         }
-        if (as(CSV).givesKeys() && !as(CSV).reports(Loss.ABOVE_HEADER)) {
-            return List.of(CSV);
-        }
-        List<TextFormat> settings = settingsFormats();
-        List<TextFormat> formats = new ArrayList<>(settings);
-        if (mayBeYaml()) {
-            formats.add(YAML);
-        }
-        if (as(CSV).givesKeys()) {
-            formats.add(CSV);
-        }
-        boolean hasBarePutsBelowHeading = formats.contains(YAML) && content.contains("put ") && isPlainScript();
-        boolean hasOtherCommandBelowHeading = formats.contains(YAML) && contains(COMMAND_BELOW_HEADING);
-        boolean hasCommandInSettings =
-                !settings.isEmpty() && !variablesBeforeCommands().isEmpty();
-        if (mayBeCommands() || hasBarePutsBelowHeading || hasOtherCommandBelowHeading || hasCommandInSettings) {
+        // Nobody means "ETCDCTL_API=3 etcdctl get a" as one variable.
+        List<TextFormat> settings = calls.isConfigured() ? List.of() : decideByNames(formats);
+        formats.removeAll(List.of(ENV, PROPERTIES));
+        formats.addAll(0, settings);
+        boolean hasCommandInSettings = calls.runs() && !settings.isEmpty();
+        if (calls.mayWrite() || hasCommandInSettings || (formats.contains(YAML) && hasCommandBelowHeading())) {
             formats.add(isPlainScript() ? 0 : formats.size(), COMMANDS);
         }
-        if (formats.equals(List.of(YAML)) && contains(ASSIGNMENT_BELOW_HEADING)) {
+        if (formats.equals(List.of(YAML)) && isBelowHeading(EnvFile::startsWithAssignment)) {
             formats.add(ENV);
         }
         return List.copyOf(formats);
     }
 
-    private List<TextFormat> settingsFormats() {
-        // Nobody means "ETCDCTL_API=3 etcdctl get a" as one variable.
-        if (variablesBeforeCommands().stream().anyMatch(name -> name.startsWith("ETCDCTL_"))) {
-            return List.of();
-        }
-        if (!as(PROPERTIES).givesKeys()) {
-            // The .env reader takes all that precedes an equals sign for a name, also most of a URL.
-            boolean hasStrayColon = separator != ':' && as(ENV).hasName(name -> name.contains(":"));
-            return as(ENV).givesKeys() && !hasStrayColon ? List.of(ENV) : List.of();
-        }
-        if (as(ENV).givesKeys()) {
-            boolean hasOtherNames =
-                    as(ENV).hasName(name -> !EnvFile.variable(name).equals(name));
-            return hasOtherNames ? List.of(PROPERTIES, ENV) : List.of(ENV, PROPERTIES);
-        }
+    /** Where .env and properties differ, upper-case variables are .env, and dotted names are properties. */
+    private List<TextFormat> decideByNames(List<TextFormat> claimed) {
+        boolean isEnv = claimed.contains(ENV);
         // One wrong quote does not turn a .env file into properties, which would keep all its quotes and comments.
-        return hasWrongQuote(as(ENV)) ? List.of(PROPERTIES, ENV) : List.of(PROPERTIES);
-    }
-
-    private List<String> variablesBeforeCommands() {
-        String joined = content.replace("\\\r\n", "").replace("\\\n", "");
-        return COMMAND_AFTER_VARIABLE
-                .matcher(joined)
-                .results()
-                .map(line -> line.group(1))
-                .toList();
-    }
-
-    private static boolean hasWrongQuote(ReadAttempt attempt) {
-        return attempt.failsWith(Fault.UNCLOSED) || attempt.failsWith(Fault.BACKTICKS);
-    }
-
-    /** YAML takes all that precedes a colon for a name, also in {@code a=Error: x} and {@code etcdctl put a 'b: 1'}. */
-    private boolean mayBeYaml() {
-        if (!as(YAML).givesKeys()) {
-            return false;
+        boolean mayBeEnv = isEnv || EnvFile.hasWrongQuote(as(ENV));
+        if (!mayBeEnv || !claimed.contains(PROPERTIES)) {
+            return Stream.of(ENV, PROPERTIES).filter(claimed::contains).toList();
         }
-        // A nested name may be anything, such as a URL or base64.
-        return !as(YAML).hasName(TextReaders::isAssignmentOrCommand)
-                || outermostNames().noneMatch(TextReaders::isAssignmentOrCommand);
-    }
-
-    /** Returns the start of each line that is neither indented, a comment nor an item. */
-    private Stream<String> outermostNames() {
-        return content.stripTrailing()
-                .stripIndent()
-                .lines()
-                .filter(line -> Stream.of(" ", "#", "- ").noneMatch(line::startsWith))
-                .map(line -> line.split(": ", 2)[0]);
-    }
-
-    private static boolean isAssignmentOrCommand(String name) {
-        return name.contains("=") || namesProgram(name);
-    }
-
-    private boolean contains(Pattern pattern) {
-        return pattern.matcher(content).find();
-    }
-
-    private boolean mayBeCommands() {
-        // The reader also takes "put" without its program, which is a word of English too.
-        if (!content.contains("etcdctl") && !content.contains("e3fx ctl")) {
-            return false;
+        ReadAttempt env = as(ENV);
+        ReadAttempt properties = as(PROPERTIES);
+        if (!agree(env, properties)) {
+            if (properties.differsOnlyIn(name -> name.contains("."), env)) {
+                return List.of(PROPERTIES);
+            }
+            if ((isEnv ? env : properties).differsOnlyIn(EnvFile::isUpperCaseVariable, isEnv ? properties : env)) {
+                return List.of(ENV);
+            }
         }
-        ReadAttempt script = as(COMMANDS);
-        return script.givesKeys()
-                || script.reports(Loss.PUT)
-                || script.reports(Loss.LINE)
-                || script.failsWith(Fault.LONG_SCRIPT);
+        boolean hasOnlyVariables = !env.hasName(name -> !EnvFile.variable(name).equals(name));
+        return isEnv && hasOnlyVariables ? List.of(ENV, PROPERTIES) : List.of(PROPERTIES, ENV);
+    }
+
+    /** A colon inside its quotes turns the start of a command into a name. */
+    private boolean hasCommandBelowHeading() {
+        return isBelowHeading(value -> commands.namesProgram(value) || (value.startsWith("put ") && isPlainScript()))
+                || as(YAML).hasName(name -> commands.namesProgram(name) && (name.contains("'") || name.contains("\"")));
+    }
+
+    /** YAML takes the lines below a heading for its value, whatever they are. */
+    private boolean isBelowHeading(Predicate<String> test) {
+        BitSet headings = new BitSet();
+        Iterator<String> lines = content.lines().iterator();
+        for (int line = 1; lines.hasNext(); line++) {
+            headings.set(line, lines.next().stripTrailing().endsWith(":"));
+        }
+        return as(YAML).hasValue(headings::get, test);
     }
 
     private boolean isPlainScript() {
         return as(COMMANDS).givesKeys() && !as(COMMANDS).reports(Loss.UNFOLLOWED);
     }
 
-    private static boolean namesProgram(String name) {
-        return PROGRAM.matcher(name).find();
-    }
-
     /** Only chooses a message: the reader of the result rejects the text, or finds no key in it. */
     private TextFormat formatOfFault() throws IOException, InvalidFileException {
-        if (as(YAML).failsWith(Fault.DOCUMENTS) || as(YAML).failsWith(Fault.NO_DOCUMENT)) {
-            return YAML;
+        for (TextFormat format : FILE_FORMATS) {
+            if (definition(format).explains(sample(format))) {
+                return format;
+            }
         }
-        if (hasWrongQuote(as(ENV)) || as(ENV).failsWith(Fault.DUPLICATE_KEY)) {
-            return ENV;
-        }
-        if (as(PROPERTIES).failsWith(Fault.ESCAPE) || as(PROPERTIES).failsWith(Fault.DUPLICATE_KEY)) {
-            return PROPERTIES;
-        }
-        if (CsvFile.hasHeader(text)) {
-            return CSV;
-        }
-        if (startsLikeOutputOfGet()) {
+        if (KeyFiles.startsLikeOutputOfGet(content, commands::namesProgram)) {
             throw new InvalidFileException(Fault.GET_OUTPUT);
         }
         if (!as(YAML).givesKeys() && Format.guess(content) == Format.YAML) {
             return YAML;
         }
         throw new InvalidFileException(Fault.UNKNOWN_TEXT);
-    }
-
-    /** Whether the first of several lines is only a key, or the command itself. */
-    private boolean startsLikeOutputOfGet() {
-        List<String> lines = content.strip().lines().limit(2).toList();
-        if (lines.size() < 2) {
-            return false;
-        }
-        String first = lines.getFirst();
-        return first.matches("[\\w/][^\\s=,;]*+(?<!:)") || (namesProgram(first) && first.contains(" get "));
     }
 
     private Readings compare(List<TextFormat> formats) {
@@ -257,7 +210,7 @@ public final class TextReaders {
             Optional<Spool.Item<FileEntry>> difference = firstDifference(format, distinct);
             readings.add(new Reading(format, difference.map(Spool.Item::entry), fault));
             difference.ifPresent(key -> lines.add((int) key.rank()));
-            if (hasWrongQuote(as(format))) {
+            if (EnvFile.hasWrongQuote(as(format))) {
                 lines.add((Integer) fault.orElseThrow().arguments()[0]);
             }
         }

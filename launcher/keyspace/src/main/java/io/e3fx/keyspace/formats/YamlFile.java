@@ -2,13 +2,18 @@ package io.e3fx.keyspace.formats;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.disk.Spool;
+import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import io.e3fx.kubernetes.YamlWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.StreamDataWriter;
 import org.snakeyaml.engine.v2.common.FlowStyle;
@@ -30,7 +35,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  * Writes keys as nested YAML mappings. Values are quoted or written as block scalars, so that every YAML version reads
  * {@code no} and {@code 0123} as strings. Stateless.
  */
-final class YamlFile {
+final class YamlFile implements KeyFormat {
 
     /** Matches names that need no quotes. Excludes YAML keywords. */
     private static final Pattern PLAIN_NAME =
@@ -48,7 +53,60 @@ final class YamlFile {
             .setMaxSimpleKeyLength(1024)
             .build();
 
-    private YamlFile() {}
+    @Override
+    public String name() {
+        return "yaml";
+    }
+
+    @Override
+    public List<String> extensions() {
+        return List.of("yaml", "yml");
+    }
+
+    @Override
+    public Set<Trait> traits() {
+        return Set.of(Trait.OFFERS_FULL_NAMES, Trait.TREE, Trait.LISTS, Trait.BINARY_VALUES, Trait.DOCUMENTS);
+    }
+
+    @Override
+    public void read(TextFile text, char separator, EntryCollector entries) throws IOException, InvalidFileException {
+        YamlReader.read(KeyFiles.checked(text, entries), separator, entries);
+    }
+
+    /**
+     * YAML takes all that precedes a colon for a name: in a sentence, in one line of JSON, in {@code a=Error: x} and in
+     * {@code etcdctl put a 'b: 1'}.
+     */
+    @Override
+    public Claim claim(Sample sample) {
+        if (sample.content().strip().lines().count() == 1 || !sample.keys().givesKeys()) {
+            return Claim.NONE;
+        }
+        // A nested name may be anything, such as a URL or base64.
+        Predicate<String> isOther = sample.namesProgram().or(name -> name.contains("="));
+        boolean hasOtherName = sample.keys().hasName(isOther)
+                && outermostNames(sample.content()).anyMatch(isOther);
+        return hasOtherName ? Claim.NONE : Claim.POSSIBLE;
+    }
+
+    /** Returns the start of each line that is neither indented, a comment nor an item. */
+    private static Stream<String> outermostNames(String content) {
+        return content.stripTrailing()
+                .stripIndent()
+                .lines()
+                .filter(line -> Stream.of(" ", "#", "- ").noneMatch(line::startsWith))
+                .map(line -> line.split(": ", 2)[0]);
+    }
+
+    @Override
+    public boolean explains(Sample sample) {
+        return Stream.of(Fault.DOCUMENTS, Fault.NO_DOCUMENT, Fault.FALSE_INDENT).anyMatch(sample.keys()::failsWith);
+    }
+
+    @Override
+    public void write(Output keys, Writer out) throws IOException {
+        write(keys.items(), keys.top(), keys.separator(), out);
+    }
 
     static void write(Iterable<Spool.Item<FileEntry>> entries, String top, char separator, Writer text) {
         Emitter out = new Emitter(DUMP_SETTINGS, new StreamDataWriter() {

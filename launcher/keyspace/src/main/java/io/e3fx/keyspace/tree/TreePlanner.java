@@ -227,7 +227,7 @@ public final class TreePlanner {
             Differences found = new Differences(
                     plan,
                     contents.losses().plus(wanted.losses()),
-                    new FileTraits(!contents.lists().isEmpty(), isRelative, source));
+                    new FileTraits(!contents.lists().isEmpty(), isRelative, source, wanted.unexpanded()));
             Optional<Rest> rest = rest(scope, found, naming, directory, wanted.mayOmit());
             return withLists(found, wanted.lists(), rest, files);
         });

@@ -38,7 +38,7 @@ class ExportTest {
     }
 
     @Test
-    void warnsOfLeaseWithUnknownTtl() {
+    void skipsLeasedKeyWhoseTtlIsUnknown() {
         try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/')) {
             source.entry(new KeyRow(
                     TreePath.of("/a"),
@@ -51,7 +51,10 @@ class ExportTest {
                             1,
                             7,
                             1)));
-            assertThat(ExportAdapter.adapt(source, FileFormat.CSV, KeyNames.FULL, LeasedKeys.SKIP, '/').losses().names()).containsEntry(Loss.TTL, List.of("/a"));
+            assertThat(ExportAdapter.adapt(source, FileFormat.CSV, KeyNames.FULL, LeasedKeys.SKIP, '/')
+                            .losses()
+                            .names())
+                    .containsEntry(Loss.LEASED, List.of("/a"));
         }
     }
 }

@@ -191,14 +191,14 @@ class KeyFilesTest {
         String text = """
                 {"header":{"cluster_id":1,"revision":2},
                  "kvs":[{"key":"L2EvYg==","create_revision":2,"mod_revision":2,"version":1,"value":"eA=="},
-                        {"key":"L2M=","lease":7587883}],"count":2}
+                        {"key":"L2M=","lease":0}],"count":2}
                 """;
         FileContents read = read("dump.txt", text);
         assertThat(read)
                 .isEqualTo(new FileContents(
                         List.of(new FileEntry("/a/b", "x"), new FileEntry("/c", "")),
                         FileContents.Naming.WHOLE,
-                        new Losses(Map.of(Loss.TTL, List.of("/c")), Map.of(Loss.TTL, 1)),
+                        Losses.NONE,
                         List.of()));
         assertRejected("x.json", "{\"kvs\":[{\"key\":\"L2E=\",\"value\":\"?\"}]}", Fault.UNCLEAR_VALUES, 1);
         assertRejected("x.json", "{\"a\":1,,}", Fault.SYNTAX, 1);

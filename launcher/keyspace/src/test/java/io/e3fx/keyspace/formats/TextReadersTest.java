@@ -27,8 +27,25 @@ class TextReadersTest {
             "\u4f60\u597d",
             " $HOME");
 
+    private record NoCommands() implements TextReaders.Commands {
+        @Override
+        public ImportSource.Parsed read() {
+            return new ImportSource.Parsed(List.of(), Losses.NONE);
+        }
+
+        @Override
+        public TextReaders.Calls calls() {
+            return TextReaders.Calls.NONE;
+        }
+
+        @Override
+        public boolean namesProgram(String part) {
+            return false;
+        }
+    }
+
     private static Readings read(String text) throws InvalidFileException {
-        return TextReaders.read(text, () -> new ImportSource.Parsed(List.of(), Losses.NONE), '/', ReadOptions.DEFAULT);
+        return TextReaders.read(text, new NoCommands(), '/', ReadOptions.DEFAULT);
     }
 
     @ParameterizedTest

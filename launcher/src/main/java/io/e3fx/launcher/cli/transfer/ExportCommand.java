@@ -156,7 +156,7 @@ public final class ExportCommand extends Subcommand {
     @Override
     public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
         FileFormat wanted = wantedFormat();
-        if (writesFullNames && !wanted.offersFullNames() && wanted != FileFormat.ETCDCTL) {
+        if (writesFullNames && !wanted.writesFullNames(KeyNames.FULL)) {
             throw invalid("--full-names needs JSON, YAML or CSV");
         }
         readKubernetesOptions(wanted);

@@ -238,7 +238,7 @@ public final class ImportCommand extends Subcommand {
         }
         return FileFormat.ofOption(name)
                 .or(() -> FileFormat.ofName(name))
-                .filter(found -> found != FileFormat.FOLDER && found != FileFormat.KUBERNETES)
+                .filter(FileFormat::isReadable)
                 .orElseThrow(() -> invalid("--format must be json, yaml, env, properties or csv"));
     }
 

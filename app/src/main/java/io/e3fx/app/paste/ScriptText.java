@@ -1,0 +1,44 @@
+package io.e3fx.app.paste;
+
+import io.e3fx.keyspace.formats.ImportSource;
+import io.e3fx.keyspace.formats.InvalidFileException;
+import io.e3fx.keyspace.formats.TextReaders;
+import io.e3fx.keyspace.formats.TextReaders.Calls;
+import io.e3fx.keyspace.task.Messages;
+
+/** A pasted text that may be a script, for a tab with v2 or v3 keys. Immutable. */
+public record ScriptText(String text, boolean isV2, TabAddresses addresses, Messages texts)
+        implements TextReaders.Commands {
+
+    @Override
+    public ImportSource.Parsed read() throws InvalidFileException {
+        return PastedPuts.read(text, isV2, addresses, texts);
+    }
+
+    @Override
+    public Calls calls() {
+        // The reader also takes "put" without its program, which is a word of English too.
+        if (!Launch.namesEtcdctl(text) || text.contains(Word.MARK)) {
+            return Calls.NONE;
+        }
+        if (PastedPuts.isTooLong(text)) {
+            return new Calls(false, true, false);
+        }
+        boolean runs = false;
+        boolean mayWrite = false;
+        boolean isConfigured = false;
+        for (ScriptLines script = ScriptLines.of(text); script.hasNext(); ) {
+            ScriptLines.Line line = script.next();
+            boolean isCall = script.reader.lastEtcdctlLine() == line.first();
+            runs |= isCall;
+            mayWrite |= !line.writes().isEmpty();
+            isConfigured |= isCall && line.source().contains("ETCDCTL_");
+        }
+        return new Calls(runs, mayWrite, isConfigured);
+    }
+
+    @Override
+    public boolean namesProgram(String part) {
+        return Launch.MENTION.matcher(part).find() || part.contains("e3fx ctl ");
+    }
+}

@@ -107,6 +107,10 @@ public final class DirectoryWalk {
         } catch (SinkException aborted) {
             throw aborted.failure;
         } catch (RejectedException rejected) {
+            if (ErrorCode.of(rejected.error()) == ErrorCode.NOT_A_DIRECTORY) {
+                // Nothing exists below a key.
+                return Optional.empty();
+            }
             if (!skipsUnreadable || !rejected.is(EtcdException.Reason.PERMISSION_DENIED)) {
                 throw rejected;
             }

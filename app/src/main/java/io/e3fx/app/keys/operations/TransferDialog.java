@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.operations;
 
+import io.e3fx.app.keys.changes.ChangeTexts;
 import io.e3fx.app.page.CopyDestination;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -17,6 +18,7 @@ import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.KeyTally.Effect;
 import io.e3fx.keyspace.task.ReadProgress;
+import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import io.e3fx.keyspace.task.TaskLabel.Activity;
 import io.e3fx.keyspace.tree.Transfer;
 import java.util.List;
@@ -288,8 +290,19 @@ final class TransferDialog extends PreviewDialog {
         }
         read(progress -> {
             Plan plan = computePlan.plan(transfer, progress);
-            return new Preview(Differences.ofTransfer(plan), notes(plan));
+            Differences differences = Differences.ofTransfer(plan);
+            return new Preview(differences, context.texts().join(notes(plan), skippedDirectories(differences)));
         });
+    }
+
+    private String skippedDirectories(Differences differences) {
+        Texts texts = context.texts();
+        List<Blocked> blocked = differences.blockedEmptyDirectories();
+        if (blocked.isEmpty()) {
+            return "";
+        }
+        String reason = ChangeTexts.blocked(blocked.getFirst(), TreePath.SLASH, texts);
+        return texts.get("plan.directories.skipped", blocked.size(), reason);
     }
 
     /** Called in the background. */

@@ -117,6 +117,16 @@ class CopyWindowTest extends KitWindow {
     }
 
     @Test
+    void previewNamesTheKeyThatBlocksAnEmptyV2Directory() {
+        cluster.http("PUT", "/v2/keys/a/d", "dir=true");
+        cluster.http("PUT", "/v2/keys/b/d", "value=1");
+        openPage(ApiVersion.V2);
+        copyRows("/a");
+        pasteInto("/b");
+        driver.expect("the note", () -> driver.showsPartly("Skips 1 empty directory (/b/d is a key here"));
+    }
+
+    @Test
     void copyOfSearchResultsKeepsTheirPaths() {
         put("/saved/deep/limit", "2");
         connect();

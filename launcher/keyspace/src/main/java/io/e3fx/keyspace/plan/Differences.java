@@ -16,6 +16,7 @@ import io.e3fx.keyspace.formats.Loss;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import io.e3fx.keyspace.task.Growth;
+import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Iterator;
@@ -126,7 +127,7 @@ public final class Differences implements AutoCloseable {
     }
 
     /**
-     * Adds the keys at whose path the plan has neither a key nor a directory. Blocks.
+     * Adds the keys that no row names yet, either as its target or as the v2 key that blocks it. Blocks.
      *
      * @param current all readable keys in the compared part of the destination, sorted; blocked if they may also exist
      *     at the source, in a part that was not read
@@ -135,10 +136,7 @@ public final class Differences implements AutoCloseable {
      */
     public Differences withDestination(
             Iterator<PlanItem<KeyEntry>> current, List<KeyRange> unreadable, DiskLists files) {
-        Set<Key> directories = plan.targets().directories().stream()
-                .filter(item -> item.targetState() == TargetState.BLOCKED)
-                .map(PlanItem::target)
-                .collect(Collectors.toSet());
+        Set<Key> blocking = blockingKeys();
         List<PlanItem<KeyEntry>> found = files.create(new PlanItemCodec());
         long keyBytes = 0;
         BitSet uncertain = new BitSet();
@@ -152,7 +150,7 @@ public final class Differences implements AutoCloseable {
                 order.add(row++);
                 target = target(row);
             }
-            if (!target.equals(Optional.of(key.target())) && !directories.contains(key.target())) {
+            if (!target.equals(Optional.of(key.target())) && !blocking.contains(key.target())) {
                 order.add(puts.size() + found.size());
                 uncertain.set(puts.size() + found.size(), key.blocker().isPresent());
                 leased.set(
@@ -165,6 +163,27 @@ public final class Differences implements AutoCloseable {
         IntStream.range(row, puts.size()).forEach(order);
         Extras all = new Extras(found, keyBytes, uncertain, leased);
         return new Differences(plan.withUnreadableTargets(unreadable), all, order.build(), losses, traits, isTransfer);
+    }
+
+    /** Returns why v2 directories cannot be created, if no row says so because they have no keys. Blocks. */
+    public List<Blocked> blockedEmptyDirectories() {
+        List<Blocked> blocked = plan.targets().directories().stream()
+                .flatMap(directory -> directory.blocker().stream())
+                .filter(blocker -> blocker.reason() == Blocked.Reason.KEY)
+                .toList();
+        Set<Key> named = blocked.isEmpty() ? Set.of() : blockingKeys();
+        return blocked.stream()
+                .filter(blocker -> !named.contains(blocker.cause()))
+                .toList();
+    }
+
+    /** Returns the v2 keys that are where a put needs a directory. */
+    private Set<Key> blockingKeys() {
+        return plan.rows(TargetState.BLOCKED).stream()
+                .mapToObj(row -> puts.get(row).blocker().orElseThrow())
+                .filter(blocker -> blocker.reason() == Blocked.Reason.KEY)
+                .map(Blocked::cause)
+                .collect(Collectors.toSet());
     }
 
     private Optional<Key> target(int row) {

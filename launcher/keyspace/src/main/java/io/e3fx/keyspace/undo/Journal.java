@@ -83,11 +83,19 @@ public final class Journal {
 
     /**
      * Returns the version of a key that now stands in for {@code past}. If an undo or redo has restored {@code past},
-     * this is the version that it wrote. Otherwise it is {@code past} itself.
+     * this is the version that it wrote, or the one that stands in for that. Otherwise it is {@code past} itself.
      */
     public Stored current(Stored past) {
-        Stored now = restored.get(NodeVersion.of(past));
-        return now == null ? past : now;
+        Stored now = past;
+        for (Stored next = past; next != null; next = restored.get(NodeVersion.of(now))) {
+            now = next;
+        }
+        return now;
+    }
+
+    /** A directory can return to an earlier version, whose link is removed so that there is no cycle. */
+    private PMap<NodeVersion, Stored> restoredWith(Stored past, Stored now) {
+        return restored.plus(NodeVersion.of(current(past)), now).minus(NodeVersion.of(now));
     }
 
     /** Appends changes to an entry, creating the entry if necessary, and clears the redo stack. */
@@ -144,7 +152,7 @@ public final class Journal {
 
     /** Records that {@code now} stands in for {@code past}, as in {@link #current}. */
     Journal markRestored(Stored past, Stored now) {
-        return new Journal(limits, entries, undone, restored.plus(NodeVersion.of(past), now), sizeBytes);
+        return new Journal(limits, entries, undone, restoredWith(past, now), sizeBytes);
     }
 
     /**
@@ -160,7 +168,7 @@ public final class Journal {
         Change change = entries.get(position).items().get(item).change();
         Optional<Stored> past = change.target(direction);
         PMap<NodeVersion, Stored> versions =
-                past.isPresent() && now.isPresent() ? restored.plus(NodeVersion.of(past.get()), now.get()) : restored;
+                past.isPresent() && now.isPresent() ? restoredWith(past.get(), now.get()) : restored;
         JournalEntry.State state = direction == Direction.UNDO ? JournalEntry.State.UNDONE : JournalEntry.State.DONE;
         JournalEntry entry = held(position).with(item, state);
         PVector<Long> stack = undone.minus((Object) number);
@@ -233,7 +241,11 @@ public final class Journal {
     }
 
     private static PMap<NodeVersion, Stored> without(PMap<NodeVersion, Stored> versions, Optional<Stored> node) {
-        return node.isPresent() ? versions.minus(NodeVersion.of(node.get())) : versions;
+        PMap<NodeVersion, Stored> rest = versions;
+        for (Stored next = node.orElse(null); next != null; next = versions.get(NodeVersion.of(next))) {
+            rest = rest.minus(NodeVersion.of(next));
+        }
+        return rest;
     }
 
     /** Returns the position of the entry with this number, or {@code -(insertion point) - 1}. Entries are sorted. */

@@ -255,6 +255,10 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
         return journalHolder;
     }
 
+    OwnWrites ownWrites() {
+        return ownWrites;
+    }
+
     Scheduler clock() {
         return clock;
     }

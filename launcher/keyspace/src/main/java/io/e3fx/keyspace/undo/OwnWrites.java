@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SequencedSet;
 
 /**
@@ -29,6 +30,7 @@ public final class OwnWrites implements RunContext.OwnRevisions {
     private final int maxEntries;
     private final Map<Long, Written> newest = new LinkedHashMap<>();
     private final SequencedSet<Long> leases = new LinkedHashSet<>();
+    private final SequencedMap<Long, Long> originalIndexes = new LinkedHashMap<>();
 
     public OwnWrites() {
         this(MAX_ENTRIES);
@@ -42,12 +44,15 @@ public final class OwnWrites implements RunContext.OwnRevisions {
     public void addAll(OwnWrites earlier) {
         Map<Long, Written> written;
         List<Long> granted;
+        Map<Long, Long> recreated;
         synchronized (earlier) {
             written = new LinkedHashMap<>(earlier.newest);
             granted = List.copyOf(earlier.leases);
+            recreated = new LinkedHashMap<>(earlier.originalIndexes);
         }
         written.forEach(this::record);
         granted.forEach(this::recordLease);
+        recreated.forEach(this::recordRecreation);
     }
 
     /** Records the response to a write. */
@@ -71,6 +76,19 @@ public final class OwnWrites implements RunContext.OwnRevisions {
 
     synchronized boolean hasGranted(long lease) {
         return leases.contains(lease);
+    }
+
+    /** Records that an undo or redo has created again what v2 had created at {@code pastIndex}. */
+    synchronized void recordRecreation(long index, long pastIndex) {
+        originalIndexes.put(index, originalIndex(pastIndex));
+        if (originalIndexes.size() > maxEntries) {
+            originalIndexes.pollFirstEntry();
+        }
+    }
+
+    /** Returns the {@code createdIndex} that a v2 node would have without any undo and redo. */
+    synchronized long originalIndex(long createdIndex) {
+        return originalIndexes.getOrDefault(createdIndex, createdIndex);
     }
 
     private synchronized void record(long index, Written written) {

@@ -18,11 +18,13 @@ import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.task.UndoRejection;
 import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.v2.CreatedParents;
 import io.e3fx.keyspace.v2.DirectoryWrites;
 import io.e3fx.keyspace.v2.NodeVersion;
 import io.e3fx.keyspace.v2.RefusedDirectories;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,13 +70,18 @@ public final class UndoRun implements Job {
         // depends on the result of its first write.
         List<List<Integer>> round = new ArrayList<>();
         Set<Key> written = new HashSet<>();
+        Set<Key> above = new HashSet<>();
         for (List<Integer> group : groups) {
             List<Key> names = group.stream().map(item -> change(item).key()).toList();
-            if (names.stream().anyMatch(written::contains)) {
+            List<Key> parents = orderedParents(names, task);
+            boolean isNested = !Collections.disjoint(above, names) || !Collections.disjoint(written, parents);
+            if (isNested || names.stream().anyMatch(written::contains)) {
                 apply(round, task);
                 round.clear();
                 written.clear();
+                above.clear();
             }
+            above.addAll(parents);
             round.add(group);
             written.addAll(names);
         }
@@ -88,6 +95,17 @@ public final class UndoRun implements Job {
             keys.journalHolder().update(journal -> journal.markRejected(entry.number(), left, direction));
         }
         return report;
+    }
+
+    /**
+     * Returns the directories whose writes must keep their order with those of these keys. Within a round, v2 creates
+     * directories first and deletes them last. That is the order of a task, but a script can have any other.
+     */
+    private List<Key> orderedParents(List<Key> names, MutationTask task) {
+        if (task.hasTransactions() || entry.label().activity() != TaskLabel.Activity.REQUEST) {
+            return List.of();
+        }
+        return names.stream().flatMap(DirectoryWrites::ancestors).toList();
     }
 
     private void apply(List<List<Integer>> round, MutationTask task) {
@@ -123,6 +141,25 @@ public final class UndoRun implements Job {
         });
         if (!again.isEmpty()) {
             apply(again, task);
+        }
+        if (direction == Direction.UNDO && !task.hasTransactions()) {
+            deleteCreatedParents(round, task);
+        }
+    }
+
+    private void deleteCreatedParents(List<List<Integer>> round, MutationTask task) {
+        List<Stored> undone = round.stream()
+                .flatMap(List::stream)
+                .filter(completed::contains)
+                .map(this::change)
+                .filter(change -> change.before().isEmpty())
+                .flatMap(change -> change.after().stream())
+                .toList();
+        try {
+            new CreatedParents(keys.unrecorded(TaskLabel.Activity.UNDO), undone, keys.ownWrites()::originalIndex)
+                    .delete(task::shouldStop);
+        } catch (InterruptedException _) {
+            task.interrupted();
         }
     }
 
@@ -223,6 +260,12 @@ public final class UndoRun implements Job {
             WriteEvent event = ((WriteOutcome.Applied) write.outcome()).event();
             int item = item(items, write);
             completed.add(item);
+            if (keys.revisions().isEmpty()
+                    && !event.isDelete()
+                    && event.prevNode().isEmpty()) {
+                long pastIndex = change(item).target(direction).orElseThrow().createRevision();
+                keys.ownWrites().recordRecreation(event.node().createRevision(), pastIndex);
+            }
             next = next.markApplied(
                     entry.number(), item, direction, event.isDelete() ? Optional.empty() : Optional.of(event.node()));
         }

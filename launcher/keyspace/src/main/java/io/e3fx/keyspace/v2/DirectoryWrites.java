@@ -14,11 +14,13 @@ import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
 import io.e3fx.client.v2.V2Names;
 import io.e3fx.keyspace.task.TaskFailure;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Builds writes to v2 directories, and interprets their failures. A method that builds a write returns empty if its
@@ -98,6 +100,11 @@ public final class DirectoryWrites {
     /** Reads the key or the v2 directory that has this name. Blocks. */
     public static Optional<Stored> occupant(KeyAccess keys, Key key) throws EtcdException, InterruptedException {
         return keys.getAt(keys.locate(key)).map(KeyNode::stored);
+    }
+
+    /** Returns the directories above a v2 key. */
+    public static Stream<Key> ancestors(Key key) {
+        return V2Names.path(key).ancestors().stream().map(TreePath::key);
     }
 
     private static int errorCode(WriteOutcome outcome) {

@@ -339,7 +339,38 @@ class JournaledKeysTest {
         move.write(new DirectoryWrite.Delete(Key.of("/a")));
         assertThat(journalHolder.journal().entries()).hasSize(1);
         assertThat(undo().doneCount()).isEqualTo(3);
-        assertThat(cluster.paths()).containsExactly("/a", "/a/k", "/b");
+        assertThat(cluster.paths()).containsExactly("/a", "/a/k");
+    }
+
+    @Test
+    void undoKeepsCreatedParentThatAnotherClientHasGivenATtl() {
+        cluster.use(ApiVersion.V2);
+        keys.create(Key.of("/a/b/k"), Bytes.of("1"), Ttl.NONE);
+        cluster.write(new DirectoryWrite.Update(Key.of("/a"), new Ttl.Seconds(60)));
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(cluster.paths()).containsExactly("/a");
+    }
+
+    @Test
+    void undoKeepsParentThatAnotherClientHasCreatedAgain() {
+        cluster.use(ApiVersion.V2);
+        keys.create(Key.of("/a/k"), Bytes.of("1"), Ttl.NONE);
+        cluster.traffic().beforeNext(SentRequest.named("GET"), () -> {
+            cluster.deleteTree("/a");
+            cluster.mkdir("/a");
+        });
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(cluster.paths()).containsExactly("/a");
+    }
+
+    @Test
+    void undoSucceedsAlthoughCreatedParentCannotBeRead() {
+        cluster.use(ApiVersion.V2);
+        keys.create(Key.of("/a/k"), Bytes.of("1"), Ttl.NONE);
+        cluster.traffic().dropNextResponse(SentRequest.named("GET"), cluster.member()::kill);
+        assertThat(undo().isAllDone()).isTrue();
+        cluster.member().start();
+        assertThat(cluster.paths()).containsExactly("/a");
     }
 
     @Test

@@ -86,8 +86,7 @@ public final class ProcessTunnel implements Tunnel {
     public synchronized Hold hold() {
         holders++;
         if (supervisor == null) {
-            set(new State.Connecting());
-            supervisor = Thread.ofVirtual().name("ssh").start(this::supervise);
+            start();
         }
         AtomicBoolean isHeld = new AtomicBoolean(true);
         return () -> {
@@ -104,6 +103,16 @@ public final class ProcessTunnel implements Tunnel {
     public synchronized void retry() {
         if (state instanceof State.Down) {
             set(new State.Connecting());
+        }
+    }
+
+    /** Like {@link #retry}, but also restarts a tunnel that has fetched {@link RemoteFiles}, to get their renewals. */
+    public synchronized void fetchFilesAgain() {
+        if (state instanceof State.Up up && !up.files().isEmpty()) {
+            stop();
+            start();
+        } else {
+            retry();
         }
     }
 
@@ -206,6 +215,11 @@ public final class ProcessTunnel implements Tunnel {
         if (holders == 0 && release == releases) {
             stop();
         }
+    }
+
+    private synchronized void start() {
+        set(new State.Connecting());
+        supervisor = Thread.ofVirtual().name("ssh").start(this::supervise);
     }
 
     synchronized void stop() {

@@ -169,6 +169,22 @@ class RememberedMembersTest extends KitWindow {
         assertThat(cluster.traffic().takeRequests()).isEmpty();
     }
 
+    @Test
+    void asksForAChangedPasswordWhileTheEnteredMemberIsDown() {
+        put("/limit", "10");
+        cluster.enableAuth();
+        connect("", ApiVersion.V3, this::enterLogin);
+        entered.kill();
+        driver.advance(Duration.ofSeconds(20));
+
+        cluster.changePassword("root", "second");
+        driver.advance(Duration.ofSeconds(20));
+
+        driver.expect("the sign-in", () -> driver.hasFocus("#accounts-password"));
+        driver.type("second\n");
+        expectLimit(ApiVersion.V3);
+    }
+
     private void enterLogin() {
         driver.enter("#connect-user", TestCluster.ROOT.user());
         driver.enter("#connect-password", TestCluster.ROOT.password());

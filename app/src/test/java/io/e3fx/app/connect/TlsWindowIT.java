@@ -14,7 +14,10 @@ import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.testkit.Needs;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -128,6 +131,36 @@ class TlsWindowIT {
         assertThat(driver.hasWorkspace()).isFalse();
         driver.click("#connection-orders");
         driver.await("connected from the saved connections", ProcessDriver.START, () -> driver.shows("Live"));
+    }
+
+    @Test
+    @Needs(ETCD)
+    void openTabContinuesWithARenewedCertificate() throws Exception {
+        Certificates issued = Certificates.in(folder.resolve("pki"));
+        Certificates own = new Certificates(Files.createDirectory(folder.resolve("own")));
+        copy(issued, own, "ca.crt", "client.crt", "client.key");
+        member = OneMember.ofEtcdWithoutV2(folder.resolve("m"), issued).awaitReady();
+        showDialog();
+        enter(own);
+        driver.press(KeyCode.ENTER);
+        driver.await("live", ProcessDriver.START, () -> driver.shows("Live"));
+        driver.open("overview");
+        driver.await("the member", () -> driver.shows("1 of 1 up"));
+
+        copy(Certificates.in(issued.folder()), own, "ca.crt");
+        member.restart();
+        member.awaitReady();
+        driver.await("the cause", () -> driver.showsPartly("or rejected the one provided"));
+        driver.await("no blame", () -> !driver.showsPartly("Down") && !driver.showsPartly("no response"));
+
+        copy(issued, own, "client.crt", "client.key");
+        driver.await("live again", ProcessDriver.START, () -> driver.shows("Live") && driver.shows("1 of 1 up"));
+    }
+
+    private static void copy(Certificates from, Certificates to, String... names) throws IOException {
+        for (String name : names) {
+            Files.copy(from.file(name), to.file(name), StandardCopyOption.REPLACE_EXISTING);
+        }
     }
 
     private void restart() throws InterruptedException {

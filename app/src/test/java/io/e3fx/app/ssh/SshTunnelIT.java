@@ -394,6 +394,26 @@ class SshTunnelIT {
     }
 
     @Test
+    @Tag("long")
+    void fetchesRenewedTlsFilesFromSshHost(@TempDir Path server) throws Exception {
+        Path key = Files.copy(tls.files().key().orElseThrow(), server.resolve("key"));
+        try (Sshd host = new Sshd(server, 1)) {
+            var _ = host.client(home);
+            ProcessTunnel tunnel =
+                    tunnels.to(new Route.Ssh(new SshHost("plain"), new RemoteFiles(List.of(key.toString()), false)));
+            try (var _ = tunnel.hold()) {
+                assertThat(tunnel.open()).isEmpty();
+                Files.writeString(key, "renewed");
+
+                tunnel.fetchFilesAgain();
+
+                assertThat(tunnel.open()).isEmpty();
+                assertThat(tunnel.file(key.toString())).asString().isEqualTo("renewed");
+            }
+        }
+    }
+
+    @Test
     void tunnelCommandRestartsAfterExitAndStopsWhenReleased() throws Exception {
         int port = FreePorts.next();
         ConnectionSettings access = forwarded(

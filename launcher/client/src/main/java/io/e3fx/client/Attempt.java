@@ -11,6 +11,7 @@ import java.net.SocketTimeoutException;
 import java.util.Optional;
 import java.util.OptionalInt;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 
 /**
  * A failed attempt to send a request to one endpoint. Immutable.
@@ -66,6 +67,7 @@ public record Attempt(
             case ServerFaultException fault -> fault.lacksQuorum() ? Kind.NO_QUORUM : Kind.FAULT;
             case OtherClusterException _ -> Kind.OTHER_CLUSTER;
             case NoResponseException _ -> Kind.TIMED_OUT;
+            case SSLHandshakeException _ -> Kind.NOT_TRUSTED;
             case NotSentException e ->
                 switch (e.getCause()) {
                     case SocketTimeoutException _ -> Kind.TIMED_OUT;

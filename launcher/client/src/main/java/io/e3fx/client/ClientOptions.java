@@ -9,6 +9,7 @@ import io.e3fx.client.transport.Tunnel;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -18,7 +19,7 @@ import javax.net.ssl.SSLContext;
  * @param tls the trusted CAs and client certificate for https ({@link TlsFiles#context()}); absent for Java's default
  *     trust store and no client certificate
  * @param certificateUser the common name of the client certificate, which the v3 API uses as the user if there are no
- *     credentials
+ *     credentials; a renewal may change it
  * @param listener notified when each request starts and ends
  * @param cluster the only cluster whose responses are accepted; absent to accept any
  * @param writeRule decides whether writes are allowed
@@ -33,7 +34,7 @@ public record ClientOptions(
         ClientLimits limits,
         Optional<Credentials> credentials,
         Optional<SSLContext> tls,
-        Optional<String> certificateUser,
+        Supplier<Optional<String>> certificateUser,
         RequestListener listener,
         Optional<ClusterIdentity> cluster,
         WriteRule writeRule,
@@ -54,7 +55,7 @@ public record ClientOptions(
                 ClientLimits.defaults(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(),
+                Optional::empty,
                 RequestListener.NONE,
                 Optional.empty(),
                 WriteRule.ALLOWED,
@@ -79,7 +80,7 @@ public record ClientOptions(
         return copy(next -> next.tls = Optional.of(context));
     }
 
-    public ClientOptions withCertificateUser(Optional<String> name) {
+    public ClientOptions withCertificateUser(Supplier<Optional<String>> name) {
         return copy(next -> next.certificateUser = name);
     }
 
@@ -159,7 +160,7 @@ public record ClientOptions(
         ClientLimits limits = ClientOptions.this.limits;
         Optional<Credentials> credentials = ClientOptions.this.credentials;
         Optional<SSLContext> tls = ClientOptions.this.tls;
-        Optional<String> certificateUser = ClientOptions.this.certificateUser;
+        Supplier<Optional<String>> certificateUser = ClientOptions.this.certificateUser;
         RequestListener listener = ClientOptions.this.listener;
         Optional<ClusterIdentity> cluster = ClientOptions.this.cluster;
         WriteRule writeRule = ClientOptions.this.writeRule;

@@ -14,7 +14,11 @@ public final class UnavailableException extends EtcdException {
     private final transient List<Attempt> attempts;
 
     public UnavailableException(List<Attempt> attempts, Throwable cause) {
-        super(reasonOf(attempts), attempts.stream().map(Attempt::toString).collect(Collectors.joining("; ")), cause);
+        List<Attempt> ranked = FailureRank.sorted(attempts, FailureRank::of);
+        super(
+                reasonOf(ranked.getFirst()),
+                ranked.stream().map(Attempt::toString).collect(Collectors.joining("; ")),
+                cause);
         this.attempts = List.copyOf(attempts);
     }
 
@@ -23,19 +27,23 @@ public final class UnavailableException extends EtcdException {
         this(List.of(Attempt.of(member, cause)), cause);
     }
 
-    private static Reason reasonOf(List<Attempt> attempts) {
-        List<Attempt.Kind> kinds = attempts.stream().map(Attempt::kind).toList();
-        if (kinds.contains(Attempt.Kind.NO_QUORUM)) {
-            return Reason.NO_QUORUM;
-        }
-        return kinds.contains(Attempt.Kind.OTHER_CLUSTER) ? Reason.OTHER_CLUSTER : Reason.UNREACHABLE;
+    private static Reason reasonOf(Attempt mostTelling) {
+        return switch (FailureRank.of(mostTelling)) {
+            case NO_QUORUM -> Reason.NO_QUORUM;
+            case OTHER_CLUSTER -> Reason.OTHER_CLUSTER;
+            default -> Reason.UNREACHABLE;
+        };
     }
 
-    /** Returns the first attempt that failed because of a certificate. */
+    /** Returns the attempt that {@linkplain FailureRank explains the failure best}. */
+    public Attempt mostTelling() {
+        return FailureRank.sorted(attempts, FailureRank::of).getFirst();
+    }
+
+    /** Returns the most telling attempt, if that failed because of a certificate. */
     public Optional<Attempt> certificateFailure() {
-        return attempts.stream()
-                .filter(attempt -> attempt.certificate().isPresent())
-                .findFirst();
+        return Optional.of(mostTelling())
+                .filter(attempt -> attempt.certificate().isPresent());
     }
 
     /** The endpoints that were tried, in that order, and what went wrong with each. */

@@ -97,7 +97,7 @@ class CtlGrpcIT {
                         Optional.of(Path.of(pem("client-ec"))),
                         Optional.of(Path.of(pem("client-ec-key"))))
                 .context("");
-        ClientOptions options = ClientOptions.defaults().withTls(tls).withCertificateUser(tls.commonName());
+        ClientOptions options = ClientOptions.defaults().withTls(tls).withCertificateUser(tls::commonName);
         try (V3Client client =
                 new V3Client(List.of(Endpoint.parse("https://127.0.0.1:" + ports.getFirst())), options)) {
             return client.accounts().read();

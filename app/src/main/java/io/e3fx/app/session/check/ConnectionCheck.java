@@ -12,6 +12,7 @@ import io.e3fx.client.ClientLimits;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.FailureRank;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.ClusterClient;
@@ -37,6 +38,7 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -119,18 +121,21 @@ public final class ConnectionCheck {
 
     private CheckResult checkCluster() throws InterruptedException {
         CheckResult start = result;
-        CheckResult furthest = start;
-        Map<Endpoint, ConnectionFinding> findings = new LinkedHashMap<>();
+        List<Map.Entry<Endpoint, CheckResult>> failures = new ArrayList<>();
         for (Endpoint next : access.endpoints()) {
             endpoint = next;
             result = start;
             if (checkAddress()) {
                 return result;
             }
-            findings.put(next, result.failure().orElseThrow());
-            furthest = result.steps().size() > furthest.steps().size() ? result : furthest;
+            failures.add(Map.entry(next, result));
         }
-        result = furthest;
+        List<Map.Entry<Endpoint, CheckResult>> ranked = FailureRank.sorted(
+                failures, each -> each.getValue().failure().orElseThrow().rank());
+        Map<Endpoint, ConnectionFinding> findings = new LinkedHashMap<>();
+        ranked.forEach(
+                each -> findings.put(each.getKey(), each.getValue().failure().orElseThrow()));
+        result = ranked.getFirst().getValue();
         CheckStep last = Collections.max(result.steps().keySet());
         if (findings.size() > 1 && result.steps().get(last) instanceof CheckResult.Step.Failed failed) {
             report(last, new CheckResult.Step.Failed(failed.duration(), new ConnectionFinding.NoAddress(findings)));
@@ -281,7 +286,7 @@ public final class ConnectionCheck {
 
     private static boolean isTimeout(EtcdException failure) {
         return failure instanceof UnavailableException unavailable
-                && unavailable.attempts().getLast().kind() == Attempt.Kind.TIMED_OUT;
+                && unavailable.mostTelling().kind() == Attempt.Kind.TIMED_OUT;
     }
 
     /**
@@ -344,10 +349,10 @@ public final class ConnectionCheck {
         if (failure.is(Reason.NO_QUORUM) && access.credentials().isEmpty()) {
             return new ConnectionFinding.NoQuorum();
         }
-        boolean isBlocked = failure.is(Reason.UNREACHABLE)
-                && failure instanceof UnavailableException unavailable
+        boolean isBlocked = failure instanceof UnavailableException unavailable
+                && unavailable.mostTelling().certificate().isEmpty()
                 && Set.of(Attempt.Kind.BROKEN, Attempt.Kind.NOT_TRUSTED)
-                        .contains(unavailable.attempts().getFirst().kind());
+                        .contains(unavailable.mostTelling().kind());
         return isBlocked ? new ConnectionFinding.NoGrpc(version) : new ConnectionFinding.Other(failure);
     }
 

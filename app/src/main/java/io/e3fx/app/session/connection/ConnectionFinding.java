@@ -2,6 +2,7 @@ package io.e3fx.app.session.connection;
 
 import io.e3fx.app.ssh.TunnelFailure;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.FailureRank;
 import io.e3fx.client.members.AddressSurvey;
 import io.e3fx.client.transport.CertificateProblem;
 import io.e3fx.client.transport.Endpoint;
@@ -11,6 +12,24 @@ import java.util.Map;
 
 /** A problem found by a {@code ConnectionCheck}, classified by its remedy. Immutable. */
 public sealed interface ConnectionFinding {
+
+    /** Returns how much this finding tells, compared with those at other addresses. */
+    default FailureRank rank() {
+        return switch (this) {
+            case NeedsUser _, WrongUser _, StartDirectoryMissing _ -> FailureRank.REJECTED;
+            case NoQuorum _ -> FailureRank.NO_QUORUM;
+            case DifferentClusters _, UnexpectedCluster _ -> FailureRank.OTHER_CLUSTER;
+            case BadCertificate _, EmptyIssuer _ -> FailureRank.CERTIFICATE;
+            case PlainServer _, TlsServer _, NotEtcd _, NoGrpc _ -> FailureRank.PROTOCOL;
+            case NotServing _ -> FailureRank.SERVER_ERROR;
+            case NoTls _ -> FailureRank.HANDSHAKE;
+            case Ssh _, DefaultPortRefused _ -> FailureRank.LOCAL_SETTING;
+            case NotForwarded _, UnknownHost _, Refused _, NotConnected _, NoResponse _, MembersUnreachable _ ->
+                FailureRank.NO_RESPONSE;
+            case NoAddress all -> all.findings().values().iterator().next().rank();
+            case Other(EtcdException failure) -> FailureRank.of(failure);
+        };
+    }
 
     /** The SSH tunnel could not be opened. */
     record Ssh(TunnelFailure failure) implements ConnectionFinding {}
@@ -57,7 +76,7 @@ public sealed interface ConnectionFinding {
     /** etcd responds to HTTP/1 but not to gRPC. This happens, for example, behind a proxy without HTTP/2. */
     record NoGrpc(String version) implements ConnectionFinding {}
 
-    /** Several addresses were tried and all failed. Holds the finding for each address, in order. */
+    /** Several addresses were tried and all failed. Holds the finding for each address, most telling first. */
     record NoAddress(Map<Endpoint, ConnectionFinding> findings) implements ConnectionFinding {}
 
     /** The members respond but have no quorum, so only each member's local data can be read. */

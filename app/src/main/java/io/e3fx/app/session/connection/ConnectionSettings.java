@@ -34,7 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 
 /**
  * The settings of a connection to a cluster. Kept in memory only. Immutable.
@@ -68,12 +67,8 @@ public record ConnectionSettings(
         Optional<String> expectedId,
         Optional<MemberAddresses> members) {
 
-    /** The TLS files and their parsed contents. */
-    public record Tls(
-            TlsFiles files,
-            SSLContext context,
-            Optional<String> commonName,
-            Optional<CertificateChain> clientCertificate) {
+    /** The TLS files and their parsed contents, which follow a renewal. */
+    public record Tls(TlsFiles files, TlsContext context) {
 
         /**
          * Reads the files. Blocks on disk I/O.
@@ -82,8 +77,15 @@ public record ConnectionSettings(
          * @throws IOException with the path in its message
          */
         public static Tls read(TlsFiles files, String password) throws IOException {
-            TlsContext context = files.context(password);
-            return new Tls(files, context, context.commonName(), context.clientChain());
+            return new Tls(files, files.context(password));
+        }
+
+        public Optional<String> commonName() {
+            return context.commonName();
+        }
+
+        public Optional<CertificateChain> clientCertificate() {
+            return context.clientChain();
         }
     }
 
@@ -399,8 +401,7 @@ public record ConnectionSettings(
             options = options.withCredentials(credentials.get());
         }
         return tls.isPresent()
-                ? options.withTls(tls.get().context())
-                        .withCertificateUser(tls.get().commonName())
+                ? options.withTls(tls.get().context()).withCertificateUser(tls.get()::commonName)
                 : options;
     }
 

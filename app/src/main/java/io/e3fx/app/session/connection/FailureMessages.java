@@ -6,6 +6,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.DefectException;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.FailureRank;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.UnexpectedReplyException;
@@ -15,8 +16,6 @@ import io.e3fx.client.transport.FailureCause;
 import io.e3fx.keyspace.task.Messages;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -55,7 +54,7 @@ public final class FailureMessages implements Function<EtcdException, String> {
             case NOT_FOUND, COMPACTED, PERMISSION_DENIED, LEASE_NOT_FOUND, NO_SPACE, REJECTED, TOO_LARGE ->
                 failure instanceof RejectedException rejected ? explain(rejected.error()) : failure.details();
             case READ_ONLY -> texts.get("problem.readOnly");
-            case UNREACHABLE -> badCertificate(failure).orElseGet(() -> unreachable(failure));
+            case UNREACHABLE -> unreachable(failure);
             case NO_QUORUM -> texts.get("problem.noQuorum");
             case OTHER_CLUSTER -> texts.get("problem.otherCluster");
             case ROLLED_BACK -> texts.get("problem.rolledBack");
@@ -71,18 +70,6 @@ public final class FailureMessages implements Function<EtcdException, String> {
                         ? texts.get("problem.defect.unknown", failure.details())
                         : texts.get("problem.unknown");
         };
-    }
-
-    private Optional<String> badCertificate(EtcdException failure) {
-        if (!(failure instanceof UnavailableException unavailable)) {
-            return Optional.empty();
-        }
-        return unavailable
-                .certificateFailure()
-                .map(attempt -> texts.get(
-                        "problem.tls",
-                        attempt.endpoint().authority(),
-                        describe(attempt.certificate().orElseThrow(), texts)));
     }
 
     /** Says what is wrong with a certificate, and what to do. */
@@ -108,37 +95,42 @@ public final class FailureMessages implements Function<EtcdException, String> {
      * etcd.
      */
     private String unreachable(EtcdException failure) {
-        if (failure.is(FailureCause.NO_HTTP2)) {
-            return texts.get("problem.noHttp2");
+        if (!(failure instanceof UnavailableException unavailable)) {
+            return failure.is(FailureCause.PER_REQUEST_PROXY) ? texts.get("problem.perRequestProxy") : noResponse();
         }
-        if (failure.is(FailureCause.EMPTY_ISSUER)) {
-            return texts.get("check.emptyIssuer");
+        Attempt attempt = unavailable.mostTelling();
+        String address = attempt.endpoint().authority();
+        return switch (FailureRank.of(attempt)) {
+            case CERTIFICATE ->
+                attempt.certificate()
+                        .map(problem -> texts.get("problem.tls", address, describe(problem, texts)))
+                        .orElseGet(() -> texts.get("check.emptyIssuer"));
+            case PROTOCOL -> texts.get("problem.noHttp2");
+            case ROUTING ->
+                texts.get(
+                        attempt.cause() == FailureCause.OTHER_MEMBER
+                                ? "problem.otherMember"
+                                : "problem.perRequestProxy");
+            case HANDSHAKE -> texts.get("problem.handshake", address, attempt.problem());
+            case LOCAL_SETTING -> localSetting(attempt);
+            case REJECTED, NO_QUORUM, OTHER_CLUSTER, SERVER_ERROR, NO_RESPONSE ->
+                NextStep.of(attempt.cause())
+                        // An expired deadline says no more than that the member has not responded.
+                        .filter(_ -> attempt.cause() != FailureCause.DEADLINE_EXCEEDED)
+                        .map(step -> texts.get("problem.rejected", attempt.problem(), texts.get(step.messageKey())))
+                        .orElseGet(this::noResponse);
+        };
+    }
+
+    private String localSetting(Attempt attempt) {
+        if (members.get() != Members.SILENT) {
+            // Other members respond with the same settings, or the cluster was stopped.
+            return noResponse();
         }
-        if (failure.is(FailureCause.PER_REQUEST_PROXY)) {
-            return texts.get("problem.perRequestProxy");
-        }
-        if (failure.is(FailureCause.OTHER_MEMBER)) {
-            return texts.get("problem.otherMember");
-        }
-        // If other members respond, the permission is not the problem.
-        if (failure.is(FailureCause.NO_ROUTE_ON_MAC) && members.get() == Members.SILENT) {
-            return texts.get("problem.localNetwork", texts.get("problem.unreachable"));
-        }
-        List<Attempt> attempts =
-                failure instanceof UnavailableException unavailable ? unavailable.attempts() : List.of();
-        for (Attempt attempt : attempts) {
-            Optional<NextStep> step = NextStep.of(attempt.cause());
-            // An expired deadline says no more than that the member has not responded.
-            if (step.isPresent() && attempt.cause() != FailureCause.DEADLINE_EXCEEDED) {
-                return texts.get(
-                        "problem.rejected",
-                        attempt.problem(),
-                        texts.get(step.get().messageKey()));
-            }
-        }
-        if (members.get() == Members.SILENT && attempts.stream().anyMatch(Attempt::mayLackPort)) {
-            return texts.get("problem.noPort");
-        }
+        return attempt.mayLackPort() ? texts.get("problem.noPort") : texts.get("problem.localNetwork", noResponse());
+    }
+
+    private String noResponse() {
         return texts.get(
                 switch (members.get()) {
                     case SILENT -> "problem.unreachable";

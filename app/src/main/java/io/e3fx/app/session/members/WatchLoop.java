@@ -5,6 +5,7 @@ import io.e3fx.client.ClusterIdentity;
 import io.e3fx.client.ClusterIdentity.Rollback;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.FailureRank;
 import io.e3fx.client.Key;
 import io.e3fx.client.Reconnector;
 import io.e3fx.client.RejectedException;
@@ -48,6 +49,9 @@ public final class WatchLoop implements Runnable, AutoCloseable {
         OVER
     }
 
+    /** An outage is reported again when this changes, as when a restarted member rejects the certificate. */
+    private record Diagnosis(Reason reason, FailureRank rank) {}
+
     private final ClusterClient client;
     private final TreePath directory;
     private final ClusterIdentity cluster;
@@ -70,7 +74,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private volatile long nextIndex;
     private boolean wasOpen;
     private final Reconnector reconnector = new Reconnector(this::recover);
-    private Optional<Reason> reported = Optional.empty();
+    private Optional<Diagnosis> reported = Optional.empty();
     private final WatchBudget budget = new WatchBudget();
     private final Interests interests = new Interests();
     private final LastPut lastPut = new LastPut();
@@ -170,7 +174,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
         }
         wasDown |= !wasOpen && failure.is(Reason.UNREACHABLE);
         isSuspended = failure.mayNeedLogin();
-        Optional<Reason> kind = Optional.of(failure.reason());
+        Optional<Diagnosis> kind = Optional.of(new Diagnosis(failure.reason(), FailureRank.of(failure)));
         if (wasOpen || isSuspended || !reported.equals(kind)) {
             sink.accept(new WatchUpdate.Stale(failure, clock.instant()));
             reported = kind.filter(_ -> !isSuspended);

@@ -30,10 +30,12 @@ import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.session.members.MemberPoll;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
+import io.e3fx.app.ssh.ProcessTunnel;
 import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.EtcdException.Reason;
+import io.e3fx.client.FailureRank;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
@@ -387,6 +389,14 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         keys.open(keys.top());
         keys.display(keys.top());
         session.start();
+    }
+
+    /** Connects again at once. This may show a tunnel's prompt, so call it only for an action of the user. */
+    void reconnect() {
+        boolean blamesCertificate = status.get().failure().map(FailureRank::of).orElse(null) == FailureRank.CERTIFICATE;
+        session.access().via().ifPresent(blamesCertificate ? ProcessTunnel::fetchFilesAgain : ProcessTunnel::retry);
+        session.reconnect();
+        session.retryNow();
     }
 
     @Override

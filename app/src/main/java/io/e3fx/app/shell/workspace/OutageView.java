@@ -247,9 +247,7 @@ final class OutageView {
     }
 
     private void retry() {
-        cluster.session().access().via().ifPresent(ProcessTunnel::retry);
-        cluster.session().reconnect();
-        cluster.session().retryNow();
+        cluster.reconnect();
         if (memberData.shown().isPresent()) {
             memberData.show();
         }

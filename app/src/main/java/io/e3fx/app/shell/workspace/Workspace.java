@@ -154,7 +154,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         commands.toggle(AppCommand.PRODUCTION, safeguard().markedProperty(), production::toggle)
                 .on(AppCommand.OTHER_API, () -> host.showOtherApi(cluster))
                 .on(AppCommand.COPY_TO, () -> CopyTo.start(this, host))
-                .on(AppCommand.RECONNECT, cluster.session()::reconnect)
+                .on(AppCommand.RECONNECT, cluster::reconnect)
                 .on(AppCommand.KEYS_PAGE, () -> commands.run(AppCommand.FOCUS_TREE))
                 .on(AppCommand.CLUSTER_PAGE, () -> panes.open(ToolPanes.CLUSTER))
                 .on(AppCommand.FOCUS_MEMBERS, membersView::focus);

@@ -249,6 +249,10 @@ class ConnectionCheckTest {
                         new ConnectionFinding.Refused(down.authority()),
                         endpoint("https"),
                         new ConnectionFinding.BadCertificate(new CertificateProblem.Untrusted("CN=our test")))));
+        assertThat(((ConnectionFinding.NoAddress) result.failure().orElseThrow())
+                        .findings()
+                        .keySet())
+                .containsExactly(endpoint("https"), down);
     }
 
     @Test

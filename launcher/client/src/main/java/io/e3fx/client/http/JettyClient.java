@@ -21,8 +21,10 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -53,7 +55,7 @@ public final class JettyClient implements AutoCloseable {
 
     private static final int MAX_THREADS = 32;
 
-    /** The attribute of an https request that holds its {@link TlsContext}. */
+    /** The attribute of an https request that holds its {@link RejectionProbe}. */
     private static final String TLS = "e3fx.tls";
 
     static {
@@ -65,6 +67,7 @@ public final class JettyClient implements AutoCloseable {
     private final String name;
     private final ClientOptions options;
     private final Supplier<HttpClient> factory;
+    private final Map<Endpoint, RejectionProbe> probes = new ConcurrentHashMap<>();
     private @Nullable Started started;
     private boolean isClosed;
 
@@ -99,7 +102,8 @@ public final class JettyClient implements AutoCloseable {
         Request request = client.http().newRequest(uri).agent(options.userAgent());
         if (endpoint.isSecure()) {
             LifeCycle.start(client.http().getSslContextFactory());
-            TlsContext.of(options).ifPresent(tls -> request.attribute(TLS, tls));
+            request.attribute(
+                    TLS, probes.computeIfAbsent(endpoint.toAnyMember(), at -> new RejectionProbe(at, options)));
         }
         return request;
     }
@@ -123,7 +127,9 @@ public final class JettyClient implements AutoCloseable {
             var _ = opened.thenAccept(Connection::close);
             throw notSent(new NoResponseException(timeout, e));
         } catch (ExecutionException e) {
-            throw notSent(e.getCause() == null ? e : e.getCause());
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            Optional<SSLHandshakeException> rejection = rejection(request, cause);
+            throw notSent(rejection.isPresent() ? rejection.get() : cause);
         }
     }
 
@@ -191,10 +197,35 @@ public final class JettyClient implements AutoCloseable {
         return new NotSentException(problem, new TransportException(FailureCause.STREAM_REFUSED, problem, failure));
     }
 
-    private static IOException failure(Request request, Throwable cause, boolean isUnsent) {
-        Optional<CertificateProblem> problem = request.getAttributes().get(TLS) instanceof TlsContext tls
-                ? tls.clientProblem(cause, Scheduler.SYSTEM.instant())
+    /** Returns the failed handshake that explains why a connection was closed, if there is one. */
+    private static Optional<SSLHandshakeException> rejection(Request request, Throwable cause)
+            throws InterruptedException {
+        if (FailureText.causeOfTransfer(cause) != FailureCause.CONNECTION_CLOSED
+                || !(request.getAttributes().get(TLS) instanceof RejectionProbe probe)) {
+            return Optional.empty();
+        }
+        return probe.run()
+                .map(problem -> outdatedCertificate(request, cause).orElse(problem))
+                .map(problem ->
+                        new SSLHandshakeException(problem.text(), new CertificateProblem.Failure(problem, cause)));
+    }
+
+    private static Optional<CertificateProblem> outdatedCertificate(Request request, Throwable cause) {
+        return request.getAttributes().get(TLS) instanceof RejectionProbe probe
+                ? TlsContext.of(probe.options()).flatMap(tls -> tls.clientProblem(cause, Scheduler.SYSTEM.instant()))
                 : Optional.empty();
+    }
+
+    private static IOException failure(Request request, Throwable cause, boolean isUnsent) throws InterruptedException {
+        Optional<SSLHandshakeException> rejection = rejection(request, cause);
+        if (rejection.isPresent()) {
+            // The server may have executed a request that was sent, and then restarted with another CA.
+            return isUnsent
+                    ? notSent(rejection.get())
+                    : new SSLHandshakeException(
+                            FailureText.of(rejection.get()), rejection.get().getCause());
+        }
+        Optional<CertificateProblem> problem = outdatedCertificate(request, cause);
         if (problem.isEmpty()) {
             return isUnsent
                     ? notSent(cause)

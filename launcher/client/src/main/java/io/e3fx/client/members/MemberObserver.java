@@ -3,6 +3,7 @@ package io.e3fx.client.members;
 import static java.util.function.Predicate.not;
 
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.FailureRank;
 import io.e3fx.client.Reply;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.Member;
@@ -43,6 +44,9 @@ public final class MemberObserver {
     private final DeniedMembers deniedMembers;
     private List<Member> knownMembers = List.of();
     private Optional<String> clusterId = Optional.empty();
+
+    /** Where the members were last found. These outlast the list, because the entered addresses may all be down. */
+    private List<Endpoint> discovered = List.of();
 
     /** The addresses at which another cluster has responded during this poll. */
     private final Set<Endpoint> foreign = ConcurrentHashMap.newKeySet();
@@ -101,6 +105,11 @@ public final class MemberObserver {
             listFailure = list();
             round = locator.locate(knownMembers);
         }
+        if (!knownMembers.isEmpty()) {
+            discovered = round.locations().stream()
+                    .flatMap(location -> location.address().stream())
+                    .toList();
+        }
         List<Location> silent = round.locations().stream()
                 .filter(location -> location.response().isEmpty())
                 .toList();
@@ -124,7 +133,7 @@ public final class MemberObserver {
             clusterId = list.clusterId();
         } catch (EtcdException failure) {
             listFailure = Optional.of(failure);
-            if (failure.needsLogin()) {
+            if (failure.needsLogin() || FailureRank.of(failure) == FailureRank.CERTIFICATE) {
                 // The state of the members is unknown, so clear the list instead of showing them as down.
                 knownMembers = List.of();
             }
@@ -154,9 +163,7 @@ public final class MemberObserver {
      */
     private Map<Endpoint, ObservedState> observedStates(ObservedCluster view, Round round) {
         Map<Endpoint, ObservedState> observedStates = new LinkedHashMap<>();
-        Stream.concat(
-                        enteredAddresses.endpoints().stream(),
-                        round.locations().stream().flatMap(location -> location.address().stream()))
+        Stream.concat(enteredAddresses.endpoints().stream(), discovered.stream())
                 .distinct()
                 .limit(MAX_ENDPOINTS)
                 .forEach(address -> observedStates.put(

@@ -22,28 +22,20 @@ import javax.net.ssl.SSLServerSocketFactory;
 import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509ExtendedTrustManager;
 
-/** A TLS context that also reveals its certificates, which the JDK's does not. Thread-safe. */
+/**
+ * A TLS context that also reveals its certificates, which the JDK's does not. Each new connection reads the files again.
+ * Thread-safe.
+ */
 public final class TlsContext extends SSLContext {
 
-    private final KeyManager[] keys;
-    private final X509ExtendedTrustManager verifier;
-    private final List<X509Certificate> own;
+    private final RenewedFiles files;
     private final Optional<String> serverName;
 
-    /** {@code own} is the client certificate followed by its chain, or empty. */
-    TlsContext(
-            KeyManager[] keys,
-            X509ExtendedTrustManager verifier,
-            List<X509Certificate> own,
-            Optional<String> serverName)
-            throws GeneralSecurityException {
-        SSLContext context = create(keys, new ServerTrust(verifier, _ -> {}));
-        super(new Delegate(context, serverName), context.getProvider(), context.getProtocol());
-        this.keys = keys;
-        this.verifier = verifier;
-        this.own = own;
+    TlsContext(RenewedFiles files, Optional<String> serverName) {
+        SSLContext first = files.last().context();
+        super(new Delegate(files, serverName), first.getProvider(), first.getProtocol());
+        this.files = files;
         this.serverName = serverName;
     }
 
@@ -59,6 +51,7 @@ public final class TlsContext extends SSLContext {
 
     /** Returns the common name of the client certificate; empty if there is none. */
     public Optional<String> commonName() {
+        List<X509Certificate> own = files.last().own();
         if (own.isEmpty()) {
             return Optional.empty();
         }
@@ -75,6 +68,7 @@ public final class TlsContext extends SSLContext {
 
     /** Returns the client certificate with its CAs; empty if none is configured. */
     public Optional<CertificateChain> clientChain() {
+        List<X509Certificate> own = files.last().own();
         return own.isEmpty() ? Optional.empty() : Optional.of(chain(own));
     }
 
@@ -89,27 +83,28 @@ public final class TlsContext extends SSLContext {
     }
 
     CertificateChain chain(List<X509Certificate> presented) {
-        return CertificateChain.of(presented, List.of(verifier.getAcceptedIssuers()));
+        return CertificateChain.of(presented, List.of(files.last().verifier().getAcceptedIssuers()));
     }
 
     /** Returns a copy that reports what servers present. It has no session to resume, which would hide a renewal. */
     SSLContext reportingTo(Consumer<List<X509Certificate>> listener) throws GeneralSecurityException {
-        return create(keys, new ServerTrust(verifier, listener));
+        RenewedFiles.Parsed now = files.read();
+        return create(now.keys(), new ServerTrust(now.verifier(), listener));
     }
 
-    private static SSLContext create(KeyManager[] keys, ServerTrust trust) throws GeneralSecurityException {
+    static SSLContext create(List<KeyManager> keys, ServerTrust trust) throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys, new TrustManager[] {trust}, null);
+        context.init(keys.toArray(KeyManager[]::new), new TrustManager[] {trust}, null);
         return context;
     }
 
     private static final class Delegate extends SSLContextSpi {
-        private final SSLContext context;
+        private final RenewedFiles files;
         private final Optional<String> serverName;
 
-        Delegate(SSLContext context, Optional<String> serverName) {
+        Delegate(RenewedFiles files, Optional<String> serverName) {
             this.serverName = serverName;
-            this.context = context;
+            this.files = files;
         }
 
         @Override
@@ -119,33 +114,33 @@ public final class TlsContext extends SSLContext {
 
         @Override
         protected SSLSocketFactory engineGetSocketFactory() {
-            return context.getSocketFactory();
+            return files.read().context().getSocketFactory();
         }
 
         @Override
         protected SSLServerSocketFactory engineGetServerSocketFactory() {
-            return context.getServerSocketFactory();
+            return files.read().context().getServerSocketFactory();
         }
 
         @Override
         protected SSLSessionContext engineGetServerSessionContext() {
-            return context.getServerSessionContext();
+            return files.last().context().getServerSessionContext();
         }
 
         @Override
         protected SSLSessionContext engineGetClientSessionContext() {
-            return context.getClientSessionContext();
+            return files.last().context().getClientSessionContext();
         }
 
         @Override
         protected SSLEngine engineCreateSSLEngine() {
-            return context.createSSLEngine();
+            return files.read().context().createSSLEngine();
         }
 
         @Override
         protected SSLEngine engineCreateSSLEngine(String host, int port) {
             // Setting only SNI would not do: the JDK then also accepts a certificate for the host.
-            return context.createSSLEngine(serverName.orElse(host), port);
+            return files.read().context().createSSLEngine(serverName.orElse(host), port);
         }
     }
 }

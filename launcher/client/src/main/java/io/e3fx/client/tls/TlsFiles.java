@@ -92,7 +92,7 @@ public record TlsFiles(
     }
 
     /**
-     * Reads the files and creates a TLS context.
+     * Reads the files and creates a TLS context, which reads them again for each connection.
      *
      * @param password the password of the key or PKCS #12 file; empty if none
      * @throws PasswordRequiredException if the password is empty and the key needs one
@@ -100,9 +100,16 @@ public record TlsFiles(
      *     one of certificate and key is given
      */
     public TlsContext context(String password) throws IOException {
+        return new TlsContext(new RenewedFiles(this, password), validServerName());
+    }
+
+    RenewedFiles.Parsed parse(String password) throws IOException {
         try {
-            KeyStore keys = clientKeys(password);
-            return new TlsContext(keyManagers(keys), trustManager(), clientChain(keys), validServerName());
+            KeyStore store = clientKeys(password);
+            List<KeyManager> keys = List.of(keyManagers(store));
+            X509ExtendedTrustManager verifier = trustManager();
+            return new RenewedFiles.Parsed(
+                    keys, verifier, clientChain(store), TlsContext.create(keys, new ServerTrust(verifier, _ -> {})));
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot use the certificates: " + e.getMessage(), e);
         }

@@ -19,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.Certificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -206,6 +207,33 @@ class TlsFilesTest {
                 socket.startHandshake();
                 int _ = socket.getInputStream().read();
             }
+        }
+    }
+
+    @Test
+    void newConnectionUsesRenewedFilesOnceTheyMatch() throws Exception {
+        Path ca = Files.copy(file("client-rsa"), folder.resolve("ca"));
+        Path certificate = Files.copy(file("client-rsa"), folder.resolve("certificate"));
+        Path key = Files.copy(file("client-rsa-key"), folder.resolve("key"));
+        TlsContext context = new TlsFiles(Optional.of(ca), Optional.of(certificate), Optional.of(key)).context();
+        int port = server.getAddress().getPort();
+        try (V2Client client = client(context, port)) {
+            assertThatThrownBy(client::version).hasMessageContaining("not signed by a trusted CA");
+            Files.write(ca, Files.readAllBytes(file("ca")));
+            assertThat(client.version().value().server()).isEqualTo("3.4.23");
+        }
+
+        Files.write(certificate, Files.readAllBytes(file("client-ec")));
+        assertThat(certificateOfNewConnection(context, port)).isEqualTo(Pem.certificates(file("client-rsa")));
+        Files.delete(key);
+        assertThat(certificateOfNewConnection(context, port)).isEqualTo(Pem.certificates(file("client-rsa")));
+        Files.copy(file("client-ec-key"), key);
+        assertThat(certificateOfNewConnection(context, port)).isEqualTo(Pem.certificates(file("client-ec")));
+    }
+
+    private static List<Certificate> certificateOfNewConnection(TlsContext context, int port) throws IOException {
+        try (var socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port)) {
+            return List.of(socket.getSession().getLocalCertificates());
         }
     }
 

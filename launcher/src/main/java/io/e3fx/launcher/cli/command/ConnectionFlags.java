@@ -226,7 +226,7 @@ public final class ConnectionFlags {
         if (files.isNeededFor(members)) {
             TlsContext tls = ConnectionSettings.tlsContext(
                     files, context.environment(), prompt -> ask(prompt, ConnectionSettings.KEY_PASSWORD));
-            options = options.withTls(tls).withCertificateUser(tls.commonName());
+            options = options.withTls(tls).withCertificateUser(tls::commonName);
         }
         return new Target(name, members, login.isPresent() ? options.withCredentials(login.get()) : options);
     }

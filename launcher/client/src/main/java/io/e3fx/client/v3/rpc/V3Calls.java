@@ -567,7 +567,7 @@ public final class V3Calls {
 
     /** Returns the user name that the cluster sees, taken from the credentials or else from the client certificate. */
     public Optional<String> userName() {
-        return options.credentials().map(Credentials::user).or(options::certificateUser);
+        return options.credentials().map(Credentials::user).or(options.certificateUser());
     }
 
     public void close() {

@@ -6,6 +6,7 @@ import io.e3fx.client.ClientLimits;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.FailureRank;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Retries;
@@ -268,7 +269,7 @@ final class V3Session implements AutoCloseable {
         return switch (e) {
             case RejectedException rejected -> rejected.error().message();
             case UnavailableException unavailable ->
-                unavailable.attempts().stream()
+                FailureRank.sorted(unavailable.attempts(), FailureRank::of).stream()
                         .map(V3Session::problem)
                         .distinct()
                         .collect(Collectors.joining("; "));

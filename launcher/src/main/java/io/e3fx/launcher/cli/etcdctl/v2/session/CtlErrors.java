@@ -3,6 +3,7 @@ package io.e3fx.launcher.cli.etcdctl.v2.session;
 import io.e3fx.client.Attempt;
 import io.e3fx.client.ClientException;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.FailureRank;
 import io.e3fx.client.OutcomeUnknownException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.UnavailableException;
@@ -46,10 +47,11 @@ public final class CtlErrors {
                 && unavailable.attempts().stream().allMatch(a -> a.kind() == Attempt.Kind.NOT_CONNECTED);
     }
 
-    /** Returns only the cause of the last failed attempt, without the list of attempts. */
+    /** Returns only the cause of the most telling attempt, or of the last among equals, without the list of attempts. */
     public static String reason(EtcdException e) {
         return e instanceof UnavailableException unavailable
-                ? problem(unavailable.attempts().getLast())
+                ? problem(FailureRank.sorted(unavailable.attempts().reversed(), FailureRank::of)
+                        .getFirst())
                 : summary(e);
     }
 

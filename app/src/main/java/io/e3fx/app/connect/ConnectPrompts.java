@@ -49,18 +49,21 @@ public final class ConnectPrompts {
             Texts texts,
             Consumer<Optional<Connection>> closed) {
         ConnectForm form = connection.form();
-        boolean usesKeychain = canRemember && connection.secrets() == Connection.Secrets.KEYCHAIN;
+        boolean isSaved = !connection.name().isEmpty();
+        // An unsaved connection has this choice only from the previous prompt.
+        boolean hasChoice = canRemember && (isSaved || !form.password().isEmpty());
+        boolean usesKeychain = hasChoice && connection.secrets() == Connection.Secrets.KEYCHAIN;
         String missing = usesKeychain ? texts.get("connection.ask.missing") : "";
         PasswordField password = new PasswordField();
         password.setId("ask-password");
-        CheckBox keychain = new Controls(texts, "connection").checkBox("keychain", usesKeychain);
+        CheckBox keychain = new Controls(texts, "connection").checkBox(isSaved ? "keychain" : "remember", usesKeychain);
         Nodes.show(keychain, canRemember);
         new Form(
                         owner,
                         Icon.CONNECT,
                         texts,
                         "connection.ask",
-                        connection.name().isEmpty() ? form.user() : connection.name(),
+                        isSaved ? connection.name() : form.user(),
                         form.user(),
                         form.withTunnel(form.addresses()))
                 .paragraph(form.password().isEmpty() ? missing : texts.get("accounts.SIGN_IN.rejected", form.user()))

@@ -137,22 +137,25 @@ public final class ConnectionsView extends VBox {
                 .collect(Collectors.joining(" \u00b7 "));
     }
 
-    /** Shows the recent addresses in the given order. */
-    public void showRecent(List<String> addresses, Consumer<String> forget) {
+    /** Shows the recent clusters in the given order. */
+    public void showRecent(List<RecentCluster> clusters, Consumer<RecentCluster> forget) {
         recent.getChildren().setAll(Nodes.label(texts.get("recent.title"), "connection-group"));
-        Nodes.show(recent, !addresses.isEmpty());
+        Nodes.show(recent, !clusters.isEmpty());
         recentHealth.clear();
-        for (String endpoints : addresses) {
+        for (RecentCluster cluster : clusters) {
+            String endpoints = cluster.addresses();
             String first = ClusterRow.firstAddress(endpoints);
             String host = first.replaceFirst(":\\d+$", "");
-            Connection connection = actions.newConnection(endpoints);
-            ClusterRow row = row(host, connection, openButton(host, connection), recentHealth);
+            String title = cluster.user().isEmpty() ? host : cluster.user() + "@" + host;
+            Connection guest = actions.newConnection(endpoints);
+            Connection connection = guest.with(guest.form().with(FormText.USER, cluster.user()));
+            ClusterRow row = row(title, connection, openButton(title, connection), recentHealth);
             row.getStyleClass().add("home-recent");
             row.setMark(Icon.HISTORY.view());
             // These rows have no name to tell them apart.
             int others = endpoints.split(",", -1).length - 1;
             row.setAddress(others == 0 ? first : first + " +" + others, endpoints);
-            row.menu().getItems().add(item("recent.remove", () -> forget.accept(endpoints)));
+            row.menu().getItems().add(item("recent.remove", () -> forget.accept(cluster)));
             recent.getChildren().add(row);
         }
     }

@@ -26,6 +26,9 @@ public interface PageHost extends WindowHost {
     /** Reconnects the page's tab with the credentials of the user who has just signed in, then runs the command. */
     void reopen(ShownCluster page, ConnectionSettings access, AppCommand then);
 
+    /** Returns what stores the password of the tab's next sign-in; empty for a local cluster, or if that is automatic. */
+    Optional<Runnable> passwordSaver(ShownCluster page);
+
     /** Reconnects the other keyspace of the page's tab with these credentials, if it is open. */
     void signInToOtherApi(ShownCluster page, Credentials login);
 

@@ -92,7 +92,7 @@ final class ConnectionCommands implements ConnectionsView.Actions {
                 passwords,
                 settingsStore.connectionsProperty(),
                 settingsStore::pins,
-                saved -> store(Optional.of(saved.withoutPasswords()), saved),
+                this::rememberPassword,
                 (failed, target) -> dialog(failed, target, _ -> {}));
     }
 
@@ -112,6 +112,14 @@ final class ConnectionCommands implements ConnectionsView.Actions {
 
     void open(ConnectionSettings access) {
         tabs.open(access, Connection.of(newConnection("").with(access).form()), true);
+    }
+
+    private void rememberPassword(Connection connection) {
+        if (connection.name().isEmpty()) {
+            tabs.rememberPassword(connection);
+        } else {
+            store(Optional.of(connection.withoutPasswords()), connection);
+        }
     }
 
     private void showDetected(ConnectionSettings access, Connection connection, boolean selects) {

@@ -92,7 +92,7 @@ final class ConnectionOpener {
     /**
      * Creates the opener for one window.
      *
-     * @param store updates a saved connection, with its passwords
+     * @param store saves a connection that has just opened, with its passwords
      */
     ConnectionOpener(
             WindowHost host,
@@ -195,8 +195,11 @@ final class ConnectionOpener {
                 : connection;
     }
 
-    /** Finds the saved connection that this one's password belongs to. A tab may have signed in as another user. */
+    /** Finds the connection that this one's password belongs to. A tab may have signed in as another user. */
     private Optional<Connection> ownerOfPassword(Connection connection) {
+        if (connection.name().isEmpty()) {
+            return Optional.of(connection);
+        }
         ConnectForm form = connection.form();
         return saved.getValue().stream()
                 .filter(each -> each.name().equals(connection.name()))
@@ -213,7 +216,11 @@ final class ConnectionOpener {
                         .withPasswords(form.password(), form.passwords().key())));
         ownerOfPassword(typed)
                 .filter(_ -> isAccepted)
-                .ifPresentOrElse(remember, () -> host.warn(text("connection.ask.notSaved", typed.name())));
+                .ifPresentOrElse(remember, () -> host.warn(text("connection.ask.notSaved", nameOf(typed))));
+    }
+
+    private static String nameOf(Connection connection) {
+        return connection.name().isEmpty() ? connection.form().addresses() : connection.name();
     }
 
     private String text(String name, Object... arguments) {
@@ -333,7 +340,7 @@ final class ConnectionOpener {
                 ShownErrors.logCause(e.failure().kind());
                 // The connection check would repeat the SSH login and its prompts.
                 return () -> warn(
-                        text("tasks.inCluster", name(), e.failure().describe(ConnectionOpener.this::text)),
+                        text("tasks.inCluster", nameOf(connection), e.failure().describe(ConnectionOpener.this::text)),
                         () -> dialogs.create(ready, target).show(ready));
             }
         }
@@ -415,12 +422,8 @@ final class ConnectionOpener {
             if (isAwaited.getAsBoolean()) {
                 finish(showOptions);
             } else {
-                warn(text("connection.notOpened", name()), showOptions);
+                warn(text("connection.notOpened", nameOf(connection)), showOptions);
             }
-        }
-
-        private String name() {
-            return connection.name().isEmpty() ? connection.form().addresses() : connection.name();
         }
 
         private void warn(String message, Runnable showOptions) {

@@ -2,6 +2,8 @@ package io.e3fx.app.shell;
 
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
+import io.e3fx.app.connect.Connections;
+import io.e3fx.app.connect.FormText;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.shell.settings.ClusterPins;
@@ -47,6 +49,34 @@ record RemoteTab(
         return name().equals(other.name()) && form.connectsLike(other.form());
     }
 
+    /** Whether both are unsaved, and the tab has signed in as the connection's user. */
+    boolean isSignedInLike(Connection other) {
+        boolean areUnsaved = name().isEmpty() && other.name().isEmpty();
+        return areUnsaved
+                && access.credentials().isPresent()
+                && asConnection().form().connectsLike(other.form());
+    }
+
+    /** Whether the keychain gets the password of the tab's next sign-in. */
+    boolean usesKeychain() {
+        return connection.secrets() == Connection.Secrets.KEYCHAIN
+                && !name().isEmpty()
+                && !connection.form().user().isBlank();
+    }
+
+    /**
+     * Returns the connection to save, so that the keychain can have the password of the tab's user. That is the tab's
+     * own saved connection, unless it has none or that is another user's.
+     */
+    Connection withKeychainLogin(List<Connection> saved) {
+        ConnectForm shown = asConnection().withoutPasswords().form();
+        Connection owner = OpenCluster.find(name(), saved)
+                .filter(own -> own.form().user().isBlank() || own.form().hasUserOf(shown))
+                .map(own -> own.with(own.form().with(FormText.USER, shown.user())))
+                .orElseGet(() -> connection.with(shown).named(Connections.freeName(saved, access.title())));
+        return owner.with(Connection.Secrets.KEYCHAIN);
+    }
+
     boolean isAtAddressOf(Connection other) {
         return connection.origin().sharesAddress(other.origin());
     }
@@ -79,7 +109,7 @@ record RemoteTab(
                 .withPasswords(password, connection.form().passwords().key()));
     }
 
-    /** Whether the addresses are all that it takes to open the tab again. The production mark is stored by address. */
+    /** Whether the addresses and a login are all that it takes to open the tab again. The production mark is stored by address. */
     boolean reopensByAddress(char defaultSeparator) {
         ConnectForm form = asConnection().form();
         if (!name().isEmpty()) {
@@ -90,7 +120,8 @@ record RemoteTab(
             // An address opens writable.
             return false;
         }
-        return form.connectsLike(ConnectForm.of(form.addresses(), defaultSeparator));
+        return form.connectsLike(
+                ConnectForm.of(form.addresses(), defaultSeparator).with(FormText.USER, form.user()));
     }
 
     /** Returns the state of a second tab, in which another user has signed in. */

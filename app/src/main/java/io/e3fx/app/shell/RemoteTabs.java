@@ -3,6 +3,8 @@ package io.e3fx.app.shell;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
+import io.e3fx.app.connect.Connections;
+import io.e3fx.app.connect.KeychainEdit;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.changes.ChangeLogId;
 import io.e3fx.app.session.changes.ChangeLogs;
@@ -107,10 +109,11 @@ final class RemoteTabs {
                 && !tab.access().credentials().equals(opened.access().credentials());
     }
 
-    /** Selects the tab that already has the saved connection's settings. Returns whether there is one. */
+    /** Selects the tab that already has the connection's settings. Returns whether there is one. */
     boolean select(Connection connection) {
-        Optional<Tab> current =
-                tabOf(connection).filter(tab -> state(tab).pending().isEmpty());
+        Optional<Tab> current = tabOf(connection)
+                .or(() -> signedInLike(connection))
+                .filter(tab -> state(tab).pending().isEmpty());
         current.ifPresent(tab -> select(tab, connection.api()));
         return current.isPresent();
     }
@@ -120,7 +123,16 @@ final class RemoteTabs {
         return all().stream()
                 .filter(tab -> state(tab).pending().isEmpty() && state(tab).isOf(connection))
                 .findFirst()
+                .or(() -> signedInLike(connection))
                 .map(RemoteTabs::pages);
+    }
+
+    private Optional<Tab> signedInLike(Connection unsaved) {
+        return all().stream()
+                .filter(tab -> state(tab).isSignedInLike(unsaved))
+                .filter(tab ->
+                        !pages(tab).shown().cluster().statusProperty().get().isDifferentCluster())
+                .findFirst();
     }
 
     void select(Tab tab, Optional<ApiVersion> api) {
@@ -179,7 +191,11 @@ final class RemoteTabs {
             return;
         }
         updateTitles();
-        recent.drop(state(tab).connection());
+        if (state(tab).reopensByAddress(settingsStore.separator())) {
+            recent.add(state(tab));
+        } else {
+            recent.drop(state(tab).connection());
+        }
         // Each API has its own users, but the keychain has one entry. It keeps a password that works in v3.
         boolean keepsV3Password = access.api() == ApiVersion.V2 && pages(tab).isConnected(ApiVersion.V3);
         if (!keepsV3Password && access.credentials().isPresent()) {
@@ -187,11 +203,44 @@ final class RemoteTabs {
         }
     }
 
+    /**
+     * Saves the tab's connection with its user. The password reaches the keychain once the tab has connected, and the
+     * connection has the cluster's ID.
+     */
+    void rememberPassword(Tab tab) {
+        RemoteTab state = state(tab);
+        List<Connection> before = settingsStore.connectionsProperty().get();
+        Connection saved = state.withKeychainLogin(before);
+        settingsStore.forgetUnusedPins();
+        settingsStore.connectionsProperty().set(Connections.with(before, Optional.of(saved.name()), saved));
+        String keyPassword = state.connection().form().passwords().key();
+        Connection withKey = saved.with(saved.form().withPasswords("", keyPassword));
+        if (!keyPassword.isEmpty()) {
+            keychain.submit(saved.name(), () -> KeychainEdit.NONE.saving(Optional.empty(), withKey), _ -> {});
+        }
+        set(
+                tab,
+                state.following(withKey, state.access())
+                        .withNewLogin(state.access().credentials()));
+        if (pages(tab).isConnected(state.access().api())) {
+            changed(tab, ConnectionEvent.CONNECTED);
+        }
+    }
+
+    /** Like the other {@code rememberPassword}, for the tab that has just opened this unsaved connection. */
+    void rememberPassword(Connection unsaved) {
+        all().stream()
+                .filter(tab -> state(tab).isOf(unsaved) || state(tab).isSignedInLike(unsaved))
+                .findFirst()
+                .ifPresent(this::rememberPassword);
+    }
+
     private void changed(Tab tab, ConnectionEvent event) {
         if (event != ConnectionEvent.CONNECTED || !all().contains(tab)) {
             return;
         }
         learnCluster(tab);
+        recent.connected(state(tab));
         // Until now, the password could be that of another cluster at this address.
         state(tab).newLogin().ifPresent(login -> {
             ClusterTabs.update(tab, state -> state.withNewLogin(Optional.empty()));

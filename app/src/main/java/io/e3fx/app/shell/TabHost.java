@@ -161,6 +161,15 @@ final class TabHost extends WindowMessages implements PagesHost {
     }
 
     @Override
+    public Optional<Runnable> passwordSaver(ShownCluster page) {
+        return tabs.tabOf(page)
+                .filter(tab -> ClusterTabs.remote(tab)
+                        .filter(state -> state.pending().isEmpty() && !state.usesKeychain())
+                        .isPresent())
+                .map(tab -> () -> shared.remoteTabs().rememberPassword(tab));
+    }
+
+    @Override
     public void signInToOtherApi(ShownCluster page, Credentials login) {
         tabs.pagesOf(page).ifPresent(pages -> pages.signIn(apiOf(page).other(), login));
     }

@@ -6,6 +6,7 @@ import io.e3fx.app.connect.AddressField;
 import io.e3fx.app.connect.BareHosts;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
+import io.e3fx.app.connect.RecentCluster;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalRow;
 import io.e3fx.app.local.LocalViewModel;
@@ -189,10 +190,10 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
         connections.show(saved);
     }
 
-    /** Shows the recent addresses, most recent first. */
-    void showRecent(List<String> addresses, Consumer<String> forget) {
-        hasRecent.set(!addresses.isEmpty());
-        connections.showRecent(addresses, forget);
+    /** Shows the recent clusters, most recent first. */
+    void showRecent(List<RecentCluster> clusters, Consumer<RecentCluster> forget) {
+        hasRecent.set(!clusters.isEmpty());
+        connections.showRecent(clusters, forget);
     }
 
     @Override

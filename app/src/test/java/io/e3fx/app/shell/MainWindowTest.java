@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.LayoutCheck;
 import io.e3fx.app.connect.ConnectionsView;
 import io.e3fx.app.connect.MemoryKeychain;
+import io.e3fx.app.connect.RecentCluster;
 import io.e3fx.app.diagnostics.AppLog;
 import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.local.ClusterTexts;
@@ -142,7 +143,9 @@ class MainWindowTest {
 
     @Test
     void recentRowsWithTheSameFirstAddressDiffer(FxRobot robot) throws Exception {
-        List<String> recent = List.of("http://127.0.0.1:1", "http://127.0.0.1:1,http://127.0.0.1:2,http://127.0.0.1:3");
+        List<RecentCluster> recent = List.of(
+                new RecentCluster("http://127.0.0.1:1", ""),
+                new RecentCluster("http://127.0.0.1:1,http://127.0.0.1:2,http://127.0.0.1:3", ""));
         robot.interact(() -> robot.lookup((Node node) -> node instanceof ConnectionsView)
                 .queryAs(ConnectionsView.class)
                 .showRecent(recent, _ -> {}));

@@ -269,6 +269,11 @@ class WorkspaceTest {
         public void reopen(ShownCluster page, ConnectionSettings access, AppCommand then) {}
 
         @Override
+        public Optional<Runnable> passwordSaver(ShownCluster page) {
+            return Optional.empty();
+        }
+
+        @Override
         public void signInToOtherApi(ShownCluster page, Credentials login) {}
 
         @Override

@@ -57,6 +57,7 @@ final class AccountFields {
     private final CheckBox replaces;
     private final CheckBox bothKeyspaces;
     private final CheckBox storesPassword;
+    private final CheckBox remembersPassword;
 
     /** Adds the fields that the action needs to the form. */
     AccountFields(Page page, Form form, Action action, AccountSelection selection) {
@@ -72,6 +73,7 @@ final class AccountFields {
         replaces = ui.id("replaces", new CheckBox(ui.text("replaces")));
         bothKeyspaces = ui.checkBox("both", false);
         storesPassword = ui.checkBox("store", false);
+        remembersPassword = page.controls("connection").checkBox("remember", false);
         ui.id("name", name);
         switch (action) {
             case ENABLE -> {
@@ -130,6 +132,18 @@ final class AccountFields {
 
     boolean storesPassword() {
         return storesPassword.isVisible() && storesPassword.isSelected();
+    }
+
+    boolean remembersPassword() {
+        // Otherwise the sign-in opens another tab.
+        return remembersPassword.isSelected()
+                && page.cluster().statusProperty().get().needsLogin();
+    }
+
+    /** Selects a password that was rejected, so that typing replaces it. */
+    void selectPassword() {
+        password.requestFocus();
+        password.selectAll();
     }
 
     private Optional<String> otherKeyspace() {
@@ -219,6 +233,9 @@ final class AccountFields {
                 .input(ui.text("name.user"), name)
                 .input(ui.text("password"), ui.id("password", password))
                 .focusing(name.getText().isEmpty() ? name : password);
+        if (status.needsLogin() && page.host().passwordSaver(page.cluster()).isPresent()) {
+            form.add(remembersPassword);
+        }
     }
 
     private void addNewPassword() {

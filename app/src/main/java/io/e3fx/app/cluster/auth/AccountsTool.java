@@ -143,11 +143,20 @@ public final class AccountsTool implements Tool {
                         switch (outcome) {
                             case Outcome.Applied applied -> {
                                 result.accept(Optional.empty());
+                                // A sign-in replaces this page.
+                                Optional<Runnable> saver = page.host()
+                                        .passwordSaver(page.cluster())
+                                        .filter(_ -> fields.remembersPassword());
                                 done(action, selection, input, name, applied);
+                                saver.ifPresent(Runnable::run);
                             }
                             case Outcome.Failed failed -> failed(action, failed.problem(), result);
-                            case Outcome.Stopped(EtcdException failure) ->
+                            case Outcome.Stopped(EtcdException failure) -> {
                                 failed(action, describe(action, name, failure), result);
+                                if (action == Action.SIGN_IN) {
+                                    fields.selectPassword();
+                                }
+                            }
                         }
                     },
                     failure -> failed(action, page.describe(failure), result));

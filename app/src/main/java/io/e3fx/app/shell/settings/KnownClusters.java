@@ -1,6 +1,7 @@
 package io.e3fx.app.shell.settings;
 
 import io.e3fx.app.connect.Connection;
+import io.e3fx.app.connect.RecentCluster;
 import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.session.connection.Origin;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param connections the saved connections, with unique names
  * @param open the open cluster tabs, from left to right
- * @param recent recently used addresses, most recent first
+ * @param recent recently used unsaved clusters, most recent first
  * @param tabs the keys that are open in tabs, by cluster ID, most recently used cluster first
  * @param production the clusters marked as production
  * @param marks the bookmarked and watched paths, by cluster ID, most recently changed first
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
 public record KnownClusters(
         List<Connection> connections,
         List<OpenCluster> open,
-        List<String> recent,
+        List<RecentCluster> recent,
         Map<String, OpenTabs> tabs,
         ProductionMarks production,
         Map<String, Marks> marks,
@@ -135,20 +136,20 @@ public record KnownClusters(
                 .toList();
     }
 
-    /** Puts the addresses first in the recent list, in place of the rows that have one of them. */
-    KnownClusters withRecent(String address) {
-        List<String> next = new ArrayList<>(recent);
-        next.removeIf(other -> Origin.at(other).sharesAddress(Origin.at(address)));
-        next.addFirst(address);
+    /** Puts the cluster first in the recent list, in place of the rows that have one of its addresses. */
+    KnownClusters withRecent(RecentCluster cluster) {
+        List<RecentCluster> next = new ArrayList<>(recent);
+        next.removeIf(other -> other.origin().sharesAddress(cluster.origin()));
+        next.addFirst(cluster);
         return withRecent(next);
     }
 
-    KnownClusters withoutRecent(String address) {
+    KnownClusters withoutRecent(RecentCluster cluster) {
         return withRecent(
-                recent.stream().filter(other -> !other.equals(address)).toList());
+                recent.stream().filter(other -> !other.equals(cluster)).toList());
     }
 
-    private KnownClusters withRecent(List<String> next) {
+    private KnownClusters withRecent(List<RecentCluster> next) {
         return new KnownClusters(
                 connections,
                 open,

@@ -3,6 +3,7 @@ package io.e3fx.app.shell.settings;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.Connections;
 import io.e3fx.app.connect.ConnectionsJson;
+import io.e3fx.app.connect.RecentCluster;
 import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.keys.tree.Browsing;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 /** Converts settings to and from JSON. Missing fields get their defaults, and unknown fields are ignored. Pure. */
 final class SettingsJson {
 
-    private static final int VERSION = 7;
+    private static final int VERSION = 8;
 
     private SettingsJson() {}
 
@@ -66,7 +67,10 @@ final class SettingsJson {
                 .with("detailsOpened", dividers.detailsChoice() == Settings.DetailsChoice.OPEN)
                 .with("toolsDivider", dividers.tools())
                 .with("columns", columns)
-                .with("recent", clusters.recent())
+                .with(
+                        "recent",
+                        clusters.recent().stream().map(RecentCluster::addresses).toList())
+                .with("recentUsers", recentUsers(clusters.recent()))
                 .with("production", Address.texts(clusters.production().addresses()))
                 .with("productionClusters", seenJson(clusters.production().seen()))
                 .with("notProduction", seenJson(clusters.production().declined()))
@@ -102,6 +106,23 @@ final class SettingsJson {
                         .with("maximized", at.isMaximized()))
                 .orElse(json)
                 .toString();
+    }
+
+    private static JsonObject recentUsers(List<RecentCluster> recent) {
+        JsonObject users = JsonObject.EMPTY;
+        for (RecentCluster cluster : recent) {
+            if (!cluster.user().isEmpty()) {
+                users = users.with(cluster.addresses(), cluster.user());
+            }
+        }
+        return users;
+    }
+
+    private static List<RecentCluster> recent(JsonObject json) {
+        JsonObject users = json.object("recentUsers");
+        return json.texts("recent").stream()
+                .map(addresses -> new RecentCluster(addresses, users.text(addresses)))
+                .toList();
     }
 
     private static List<JsonObject> json(List<Connection> connections) {
@@ -250,7 +271,7 @@ final class SettingsJson {
                 new KnownClusters(
                         connections(json, "connections"),
                         open(json),
-                        json.texts("recent"),
+                        recent(json),
                         tabs(json),
                         new ProductionMarks(
                                 Address.ofTexts(json.texts("production")),

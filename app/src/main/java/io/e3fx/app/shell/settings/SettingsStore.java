@@ -1,6 +1,7 @@
 package io.e3fx.app.shell.settings;
 
 import io.e3fx.app.connect.Connection;
+import io.e3fx.app.connect.RecentCluster;
 import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.keys.tree.Browsing;
@@ -141,12 +142,12 @@ public final class SettingsStore {
         formatsJson.set(isFormatted);
     }
 
-    public void rememberRecent(String address) {
-        clusters.set(clusters.get().withRecent(address));
+    public void rememberRecent(RecentCluster cluster) {
+        clusters.set(clusters.get().withRecent(cluster));
     }
 
-    public void forgetRecent(String address) {
-        clusters.set(clusters.get().withoutRecent(address));
+    public void forgetRecent(RecentCluster cluster) {
+        clusters.set(clusters.get().withoutRecent(cluster));
     }
 
     /** The saved connections. Changes are written to the settings file. */
@@ -172,7 +173,8 @@ public final class SettingsStore {
                 new Origin(name, access.storageKeys()),
                 known.connections().stream().map(Connection::origin).toList(),
                 known.openConnections().stream().map(Connection::origin).toList(),
-                Stream.concat(known.recent().stream().map(Origin::at), visited).toList());
+                Stream.concat(known.recent().stream().map(RecentCluster::origin), visited)
+                        .toList());
     }
 
     /** Calls back when the saved connections or their tabs change. */

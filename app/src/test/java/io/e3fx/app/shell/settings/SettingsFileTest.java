@@ -8,6 +8,7 @@ import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsJson;
 import io.e3fx.app.connect.FormText;
+import io.e3fx.app.connect.RecentCluster;
 import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.tabs.OpenTabs;
 import io.e3fx.app.keys.tree.Browsing;
@@ -141,7 +142,7 @@ class SettingsFileTest {
         new SettingsFile(recorded).save(settings);
 
         assertThat(JsonObject.parse(Files.readString(json)).fields())
-                .containsAllEntriesOf(JsonObject.parse(named.replace("\"version\":3", "\"version\":7"))
+                .containsAllEntriesOf(JsonObject.parse(named.replace("\"version\":3", "\"version\":8"))
                         .fields());
         List<Connection> connections = settings.clusters().connections();
         assertThat(ConnectionsJson.parse(ConnectionsJson.render(connections))).isEqualTo(connections);
@@ -171,8 +172,8 @@ class SettingsFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"release-1.6.0/format-4, 4", "release-1.6.0, 5", "release-1.10.0, 6"})
-    void loadsRecordedFormats4To6WithoutLosingFields(String recording, int version) throws Exception {
+    @CsvSource({"release-1.6.0/format-4, 4", "release-1.6.0, 5", "release-1.10.0, 6", "release-1.11.0, 7"})
+    void loadsRecordedFormats4To7WithoutLosingFields(String recording, int version) throws Exception {
         RecordedFiles.copy(recording, folder);
         Path json = folder.resolve("settings.json");
         JsonObject recorded = JsonObject.parse(Files.readString(json));
@@ -182,7 +183,7 @@ class SettingsFileTest {
 
         assertThat(recorded.number("version")).isEqualTo(version);
         assertThat(JsonObject.parse(Files.readString(json)).fields())
-                .containsAllEntriesOf(recorded.with("version", 7).fields());
+                .containsAllEntriesOf(recorded.with("version", 8).fields());
     }
 
     @ParameterizedTest
@@ -207,7 +208,7 @@ class SettingsFileTest {
 
         file.save(learned);
 
-        assertThat(folder.resolve("settings.json")).content().contains("\"version\":7");
+        assertThat(folder.resolve("settings.json")).content().contains("\"version\":8");
         assertThat(file.load().settings()).isEqualTo(learned);
     }
 
@@ -250,7 +251,7 @@ class SettingsFileTest {
                         List.of(
                                 new OpenCluster.Unsaved(ORDERS.named("")),
                                 new OpenCluster.Saved("orders", Optional.of(ApiVersion.V2), "ada", "/app")),
-                        List.of("http://a:1"),
+                        List.of(new RecentCluster("http://a:1", "ada"), guest("http://b:1")),
                         Map.of(
                                 "id",
                                 new OpenTabs(
@@ -291,7 +292,7 @@ class SettingsFileTest {
     @ValueSource(doubles = {0, 0.5, 0.99})
     void movesTruncatedFileAsideAndReportsIt(double part) throws IOException {
         SettingsFile file = new SettingsFile(folder);
-        file.save(with(Settings.defaults(), KnownClusters.none().withRecent("a")));
+        file.save(with(Settings.defaults(), KnownClusters.none().withRecent(guest("a"))));
         Path path = folder.resolve("settings.json");
         String text = Files.readString(path);
         String left = text.substring(0, (int) (text.length() * part));
@@ -304,7 +305,7 @@ class SettingsFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"version\":8}", "{\"version\":8,\"appearance\":\"SEPIA\"}"})
+    @ValueSource(strings = {"{\"version\":9}", "{\"version\":9,\"appearance\":\"SEPIA\"}"})
     void settingsOfANewerFormatAreNeverOverwrittenOrRenamed(String text) throws IOException {
         SettingsFile file = new SettingsFile(folder);
         file.save(Settings.defaults());
@@ -319,7 +320,7 @@ class SettingsFileTest {
 
     @Test
     void readsProductionAddressesEvenIfFileFormatIsNewer() throws IOException {
-        Files.writeString(folder.resolve("settings.json"), "{\"version\":8,\"production\":[\"a\"]}");
+        Files.writeString(folder.resolve("settings.json"), "{\"version\":9,\"production\":[\"a\"]}");
         assertThat(new SettingsFile(folder)
                         .load()
                         .settings()
@@ -348,18 +349,20 @@ class SettingsFileTest {
     void acceptsByteOrderMark() throws IOException {
         Files.writeString(folder.resolve("settings.json"), "\uFEFF{\"recent\":[\"a\"]}\r\n");
         assertThat(new SettingsFile(folder).load().settings().clusters().recent())
-                .containsExactly("a");
+                .containsExactly(guest("a"));
     }
 
     @Test
     void listsMostRecentAddressFirstWithoutDuplicates() {
-        KnownClusters settings =
-                KnownClusters.none().withRecent("a").withRecent("b").withRecent("a");
-        assertThat(settings.recent()).containsExactly("a", "b");
-        assertThat(settings.withRecent("localhost:1")
-                        .withRecent("127.0.0.1:1,b")
+        KnownClusters settings = KnownClusters.none()
+                .withRecent(guest("a"))
+                .withRecent(guest("b"))
+                .withRecent(guest("a"));
+        assertThat(settings.recent()).containsExactly(guest("a"), guest("b"));
+        assertThat(settings.withRecent(guest("localhost:1"))
+                        .withRecent(guest("127.0.0.1:1,b"))
                         .recent())
-                .containsExactly("127.0.0.1:1,b", "a");
+                .containsExactly(guest("127.0.0.1:1,b"), guest("a"));
     }
 
     @Test
@@ -367,7 +370,7 @@ class SettingsFileTest {
         KnownClusters settings =
                 KnownClusters.none().with(ProductionMarks.NONE.with(Address.ofTexts(List.of("https://a:1", "b"))));
         for (int number = 0; number < 20; number++) {
-            settings = settings.withRecent("http://other:" + number);
+            settings = settings.withRecent(guest("http://other:" + number));
         }
         assertThat(Address.texts(settings.production().addresses())).containsExactly("https://a:1", "b");
     }
@@ -422,7 +425,7 @@ class SettingsFileTest {
                                 new KnownClusters(
                                         List.of(),
                                         List.of(),
-                                        List.of("http://a:2379", "b"),
+                                        List.of(guest("http://a:2379"), guest("b")),
                                         Map.of(
                                                 "cdf818194e3a8c32",
                                                 new OpenTabs(
@@ -476,5 +479,9 @@ class SettingsFileTest {
                 base.exports(),
                 clusters,
                 "");
+    }
+
+    private static RecentCluster guest(String addresses) {
+        return new RecentCluster(addresses, "");
     }
 }

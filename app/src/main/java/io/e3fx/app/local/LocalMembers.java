@@ -202,6 +202,11 @@ public final class LocalMembers implements MemberActions {
         return !inFlight.stream().allMatch(LocalMembers::showsProgressInRow);
     }
 
+    @Override
+    public boolean isInjecting() {
+        return inFlight.stream().anyMatch(FaultMeter::canStopWrites);
+    }
+
     private static boolean showsProgressInRow(ClusterCommand command) {
         return command instanceof ClusterCommand.Start
                 || command instanceof ClusterCommand.Stop

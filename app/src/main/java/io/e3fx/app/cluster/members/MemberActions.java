@@ -124,4 +124,9 @@ public interface MemberActions {
             }
         };
     }
+
+    /** Whether a command that can stop writes is still running. */
+    default boolean isInjecting() {
+        return false;
+    }
 }

@@ -75,12 +75,18 @@ final class ProbeLoop implements AutoCloseable {
             baseline = new CompletableFuture<>();
         }
         CompletableFuture<Boolean> awaited = baseline;
-        clusterChanged();
+        schedule.faultExpected(clock.instant());
+        notifyAll();
         return () -> {
             if (!clock.awaitDone(MAX_BASELINE_WAIT, awaited)) {
                 awaited.complete(false);
             }
         };
+    }
+
+    synchronized void settled() {
+        schedule.settled(clock.instant());
+        notifyAll();
     }
 
     synchronized void endAlert() {

@@ -15,14 +15,17 @@ final class ProbeSchedule {
     static final Duration IDLE = Duration.ofSeconds(5);
 
     /**
-     * How long probes are sent at the fast rate after a cluster change or a failed probe. The time is limited so that a
-     * cluster that stays down is not probed at that rate forever.
+     * How long probes are sent at the fast rate at most, after a fault, a cluster change or a failed probe. The time is
+     * limited so that a cluster that stays down is not probed at that rate forever.
      */
     static final Duration ALERT = Duration.ofSeconds(15);
 
     private @Nullable Instant lastSent;
-    private Instant fastUntil = Instant.MIN;
+    private Instant faultUntil = Instant.MIN;
+    private Instant changeUntil = Instant.MIN;
     private Instant retryUntil = Instant.MIN;
+    private boolean hasUnprobedChange;
+    private boolean hasFaultShown;
     private boolean isWaiting;
     private boolean isShown;
 
@@ -30,22 +33,43 @@ final class ProbeSchedule {
         isShown = shown;
     }
 
+    /** Probes without a gap until the cluster has {@linkplain #settled settled}. */
+    void faultExpected(Instant now) {
+        faultUntil = now.plus(ALERT);
+        hasFaultShown = false;
+    }
+
+    /** Probes until a write succeeds. */
     void clusterChanged(Instant now) {
-        fastUntil = now.plus(ALERT);
+        changeUntil = now.plus(ALERT);
+        hasUnprobedChange = true;
+        hasFaultShown = true;
+    }
+
+    /** Notes a poll that has found a leader while no command runs. It counts only once the fault has had an effect. */
+    void settled(Instant now) {
+        // One more probe must follow this poll, to close the period that contains the election.
+        Instant end = now.plus(FAST.multipliedBy(2));
+        if (hasFaultShown && end.isBefore(faultUntil)) {
+            faultUntil = end;
+        }
     }
 
     /** Stops following an outage, because the user has stopped the cluster. */
     void endAlert() {
-        fastUntil = Instant.MIN;
+        faultUntil = Instant.MIN;
+        changeUntil = Instant.MIN;
+        hasUnprobedChange = false;
         isWaiting = false;
     }
 
     void sent(Instant now) {
         lastSent = now;
-        if (!isWaiting) {
-            isWaiting = true;
+        if (!isWaiting || hasUnprobedChange) {
             retryUntil = now.plus(ALERT);
         }
+        isWaiting = true;
+        hasUnprobedChange = false;
     }
 
     void acknowledged() {
@@ -54,7 +78,7 @@ final class ProbeSchedule {
 
     /** Whether probes are wanted. An outage is followed to its end, even if nobody looks at it. */
     boolean isActive(Instant now) {
-        return isShown || isWaiting || now.isBefore(fastUntil);
+        return isShown || isWaiting || hasUnprobedChange || now.isBefore(faultUntil);
     }
 
     /** Forgets the last probe, so that the next one is due at once. Returns whether there was one. */
@@ -69,8 +93,18 @@ final class ProbeSchedule {
         if (lastSent == null || now.isBefore(lastSent)) {
             return Duration.ZERO;
         }
-        boolean isAlert = now.isBefore(fastUntil) || (isWaiting && now.isBefore(retryUntil));
-        return Duration.between(now, lastSent.plus(isAlert ? FAST : isShown ? SHOWN : IDLE));
+        return Duration.between(now, lastSent.plus(interval(now)));
+    }
+
+    private Duration interval(Instant now) {
+        boolean isRetrying = isWaiting && now.isBefore(retryUntil);
+        if (isRetrying || hasUnprobedChange || now.isBefore(faultUntil)) {
+            return FAST;
+        }
+        if (!isShown) {
+            return IDLE;
+        }
+        return now.isBefore(changeUntil) ? FAST : SHOWN;
     }
 
     /** Whether time has jumped since the last probe, because the computer slept or its clock was changed. */

@@ -206,6 +206,9 @@ public final class TimelineViewModel implements FaultMeter, AutoCloseable {
             } else if (hasChanged) {
                 probes.clusterChanged();
             }
+            if (hasQuorum && cluster.leader().isPresent() && !members.actions().isInjecting()) {
+                probes.settled();
+            }
         });
         if (hasChanged) {
             onClusterChanged.run();

@@ -27,7 +27,35 @@ class ProbeScheduleTest {
         schedule.setShown(false);
         schedule.clusterChanged(START);
         assertThat(schedule.isActive(START)).isTrue();
+        schedule.sent(START);
+        schedule.acknowledged();
+        assertThat(schedule.isActive(START)).isFalse();
+    }
+
+    @Test
+    void followsAFaultUntilAWriteSucceedsAfterTheClusterHasSettled() {
+        schedule.faultExpected(START);
+        schedule.settled(START);
+        schedule.sent(START);
+        schedule.acknowledged();
+        assertThat(schedule.isActive(START))
+                .as("the fault has had no effect yet")
+                .isTrue();
         assertThat(schedule.isActive(LATER)).isFalse();
+
+        schedule.clusterChanged(START);
+        schedule.sent(START);
+        schedule.acknowledged();
+        assertThat(schedule.remaining(START))
+                .as("no poll has found the new leader")
+                .isEqualTo(ProbeSchedule.FAST);
+
+        schedule.settled(START);
+        assertThat(schedule.isActive(START.plus(ProbeSchedule.FAST))).isTrue();
+        schedule.sent(START.plus(ProbeSchedule.FAST));
+        assertThat(schedule.isActive(START.plusSeconds(1))).isTrue();
+        schedule.acknowledged();
+        assertThat(schedule.isActive(START.plusSeconds(1))).isFalse();
     }
 
     @Test

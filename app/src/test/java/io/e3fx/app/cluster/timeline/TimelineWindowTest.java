@@ -153,6 +153,19 @@ class TimelineWindowTest extends KitWindow {
     }
 
     @Test
+    void failoverAndRestartAddAboutThirtyRaftEntries() {
+        openQuietOverview();
+        long before = view().raftIndex().orElseThrow();
+        String killed = leader();
+
+        execute(new ClusterCommand.Kill(killed), Duration.ofSeconds(20));
+        execute(new ClusterCommand.Start(List.of(killed)), Duration.ofSeconds(20));
+
+        assertThat(summary()).contains("No writes for at most 0.");
+        assertThat(view().raftIndex().orElseThrow() - before).isLessThanOrEqualTo(30);
+    }
+
+    @Test
     void measuresAFaultFromItsStartOnAnotherPage() {
         openQuietOverview();
         driver.open("keys");

@@ -15,6 +15,7 @@ import io.e3fx.client.auth.PasswordCheck;
 import io.e3fx.client.auth.WritableKeys;
 import io.e3fx.client.cluster.ClusterClient;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The users and roles of a cluster. Requests block and are cancelled by interruption. Thread-safe. */
 public final class ClusterAccounts {
@@ -22,6 +23,7 @@ public final class ClusterAccounts {
     private final AccountAccess actions;
     private final AccountAccess polls;
     private final Optional<String> user;
+    private final Supplier<AccountsVersion> version;
 
     /**
      * Creates an instance for one cluster.
@@ -30,7 +32,9 @@ public final class ClusterAccounts {
      * @param polls sends periodic requests
      * @param user the connection's user, from its credentials or its client certificate
      */
-    ClusterAccounts(AccountAccess actions, AccountAccess polls, Optional<String> user) {
+    ClusterAccounts(
+            AccountAccess actions, AccountAccess polls, Optional<String> user, Supplier<AccountsVersion> version) {
+        this.version = version;
         this.actions = actions;
         this.polls = polls;
         this.user = user;
@@ -124,6 +128,11 @@ public final class ClusterAccounts {
 
     private static ConnectionSettings otherKeyspace(ConnectionSettings own) {
         return own.current().with(own.api().other());
+    }
+
+    /** Does not block. */
+    public AccountsVersion version() {
+        return version.get();
     }
 
     public Accounts read() throws EtcdException, InterruptedException {

@@ -76,6 +76,17 @@ final class MemberProbes implements ClusterMaintenance.Quotas {
         return Optional.ofNullable(probes.get(member.id())).flatMap(probe -> probe.facts);
     }
 
+    /** Returns the newest auth revision in the cached metrics of the members that are connected to the leader. */
+    OptionalLong authRevision(ObservedCluster cluster) {
+        return cluster.members().stream()
+                .filter(member -> member.observedState().isConnected())
+                .flatMap(member -> facts(member).stream())
+                .map(MemberFacts::metrics)
+                .filter(metrics -> metrics.isCurrent(clock.instant()))
+                .flatMapToLong(metrics -> metrics.scrapes().getLast().authRevision().stream())
+                .max();
+    }
+
     @Override
     public OptionalLong read(ObservedMember member) throws InterruptedException {
         if (member.status().isEmpty()) {

@@ -47,7 +47,6 @@ import io.e3fx.client.members.MemberObserver;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.members.ObservedMember.ObservedState;
-import io.e3fx.client.members.TwinCheck;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyAccess;
@@ -173,7 +172,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         }
         Consumer<MemberPoll> probing = polled -> {
             lastPoll = polled.cluster();
-            rememberMembers(polled.cluster());
+            rememberMembers(polled.cluster().unlessAnonymous());
             probe(polled.cluster());
             cluster.diverged(health.evidence().survey().divergedRevisions().keySet());
         };
@@ -182,7 +181,7 @@ public final class Session implements KeyspaceSession, RawRequests {
                 access,
                 new StandIns(access, anyClusterClient, cluster, this::useEndpoints),
                 watch,
-                TwinCheck.of(anyClusterClient),
+                anyClusterClient,
                 facts.forPolls(POLL_RESPONSE),
                 executor,
                 probing.andThen(members),
@@ -227,7 +226,7 @@ public final class Session implements KeyspaceSession, RawRequests {
         health.useAddresses(access.current().endpoints());
         probes.refresh(view);
         health.setSparing(watch.pace().isHidden());
-        health.refresh(view, round -> executor.execute(() -> checkHealth(round)));
+        health.refresh(view.unlessAnonymous(), round -> executor.execute(() -> checkHealth(round)));
     }
 
     /** Runs a round of the health probe. Only a poll reports its result or repeats it, so news must not wait for one. */
@@ -469,7 +468,18 @@ public final class Session implements KeyspaceSession, RawRequests {
         return Optional.of(new ClusterAccounts(
                 client.accounts(),
                 pollClient.accounts(),
-                access.credentials().map(Credentials::user).or(access::certificateUser)));
+                access.credentials().map(Credentials::user).or(access::certificateUser),
+                this::accountsVersion));
+    }
+
+    private AccountsVersion accountsVersion() {
+        if (!(pollClient instanceof V3Client v3)) {
+            return new AccountsVersion.Unneeded();
+        }
+        OptionalLong revision = probes.authRevision(lastPoll);
+        return revision.isPresent()
+                ? new AccountsVersion.Known(revision.getAsLong(), v3.calls().hasToken())
+                : new AccountsVersion.Unknown();
     }
 
     @Override

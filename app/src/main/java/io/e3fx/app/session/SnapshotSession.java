@@ -203,7 +203,8 @@ public final class SnapshotSession implements KeyspaceSession {
 
     @Override
     public Optional<ClusterAccounts> accounts() {
-        return Optional.of(new ClusterAccounts(client.accounts(), client.accounts(), Optional.empty()));
+        return Optional.of(new ClusterAccounts(
+                client.accounts(), client.accounts(), Optional.empty(), AccountsVersion.Unneeded::new));
     }
 
     /** Reports the session as up to date immediately, because a snapshot never changes. */

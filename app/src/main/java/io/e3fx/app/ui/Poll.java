@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javafx.beans.property.BooleanProperty;
@@ -21,6 +22,8 @@ import javafx.beans.property.SimpleObjectProperty;
  */
 public final class Poll<T> implements AutoCloseable {
 
+    private static final Duration DUE_CHECK_INTERVAL = Duration.ofSeconds(1);
+
     private final Scheduler clock;
     private final Latest latest;
     private final UnaryOperator<Duration> pause;
@@ -29,6 +32,7 @@ public final class Poll<T> implements AutoCloseable {
     private final ObjectProperty<Optional<T>> value = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<EtcdException>> failure = new SimpleObjectProperty<>(Optional.empty());
     private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private BooleanSupplier isDue = () -> true;
     private boolean isClosed;
 
     /**
@@ -50,6 +54,11 @@ public final class Poll<T> implements AutoCloseable {
                 waiting.clear();
             }
         });
+    }
+
+    /** Makes each repetition wait for this condition too. It is evaluated on the FX thread. */
+    public void repeatOnlyWhen(BooleanSupplier condition) {
+        isDue = condition;
     }
 
     /** Whether to poll. A view binds it to {@link Nodes#onScreen}. */
@@ -104,6 +113,16 @@ public final class Poll<T> implements AutoCloseable {
         latest.cancel();
     }
 
+    private void repeatAfter(Duration delay) {
+        latest.run(delay, () -> true, _ -> {
+            if (isDue.getAsBoolean()) {
+                refresh();
+            } else {
+                repeatAfter(DUE_CHECK_INTERVAL);
+            }
+        });
+    }
+
     private void finish(Optional<T> found, Optional<EtcdException> problem, long startNanos) {
         try {
             failure.set(problem);
@@ -111,7 +130,7 @@ public final class Poll<T> implements AutoCloseable {
         } finally {
             // An error in a listener must not end the poll.
             if (active.get() && !isClosed) {
-                latest.run(pause.apply(Duration.ofNanos(clock.nanoTime() - startNanos)), () -> true, _ -> refresh());
+                repeatAfter(pause.apply(Duration.ofNanos(clock.nanoTime() - startNanos)));
             }
         }
         for (int count = waiting.size(); count > 0 && !waiting.isEmpty(); count--) {

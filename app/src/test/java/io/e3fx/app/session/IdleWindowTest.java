@@ -192,6 +192,8 @@ class IdleWindowTest extends KitWindow {
     void confirmsStalledProposalsWithoutWaitingForLaterPolls() {
         connect();
         minimize();
+        // Only every second poll sends a proposal.
+        seconds(20);
         cluster.traffic()
                 .setServerTime(100, sent -> Duration.ofSeconds(sent.method().equals("Alarm") ? 10 : 0));
 

@@ -24,7 +24,6 @@ import io.e3fx.client.http.Request;
 import io.e3fx.client.http.Request.Method;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.WriteOutcome;
-import io.e3fx.client.members.TwinCheck;
 import io.e3fx.client.transport.Exchange;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
@@ -231,7 +230,7 @@ class SessionTest {
                     access,
                     new StandIns(access, other, access.newIdentity(new PasswordGuard.Sightings()), _ -> {}),
                     watch,
-                    TwinCheck.of(other),
+                    other,
                     _ -> Optional.empty(),
                     interrupted,
                     _ -> {},

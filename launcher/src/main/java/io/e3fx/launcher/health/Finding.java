@@ -253,6 +253,8 @@ public sealed interface Finding {
         PROXIED_HASHES,
         /** The members could not be checked, because a gRPC proxy lists only itself. */
         GRPC_PROXY,
+        /** The members were asked without a login, which reads, proposals and alarms need. */
+        LOGIN,
         /** Database sizes could not be checked. */
         STATUS,
         QUOTA,

@@ -105,8 +105,8 @@ public final class HealthProbe {
     }
 
     /**
-     * Sets whether to save requests, for a caller that refreshes rarely. Then every round sends a proposal, but while
-     * nothing fails or changes, the addresses are surveyed only about once a minute.
+     * Sets whether to save requests, for a caller that refreshes rarely. While nothing fails or changes, the
+     * addresses are then surveyed only about once a minute.
      */
     public synchronized void setSparing(boolean shouldSpare) {
         if (isSparing && !shouldSpare && clock.instant().isAfter(surveyedAt.plus(interval))) {
@@ -159,9 +159,8 @@ public final class HealthProbe {
                 .filter(at -> start.isBefore(at.plus(interval.multipliedBy(ROUNDS_PER_PROPOSAL))))
                 .isPresent();
         boolean isInDoubt = hasChanged || before.failures().findAny().isPresent();
-        boolean isProposalDue = isCommitPeriodic
-                ? needsAlarms || !hasRecentCommit || isSparing
-                : before.committedAt().isEmpty();
+        boolean isProposalDue =
+                isCommitPeriodic ? !hasRecentCommit : before.committedAt().isEmpty();
         boolean proposes = isInDoubt || isProposalDue;
         boolean surveys = isInDoubt || !isSparing || start.isAfter(surveyedAt.plus(SPARING_SURVEY_AGE));
         try (ExecutorService threads = clock.executor("health-probe")) {
@@ -170,7 +169,7 @@ public final class HealthProbe {
                     : new Proposal(
                             before.committedAt().filter(_ -> proposer.isPresent()),
                             Optional.empty(),
-                            needsAlarms ? facts.alarms(proposer.orElseThrow().address()) : Optional.empty()));
+                            needsAlarms ? alarmsWithoutProposal(proposer.orElseThrow(), before) : Optional.empty()));
             AddressSurvey survey = surveys ? surveyor.run(addresses(cluster)) : before.survey();
             surveyedAt = surveys ? start : surveyedAt;
             Proposal sent = proposal.get();
@@ -188,6 +187,17 @@ public final class HealthProbe {
             }
             throw new IllegalStateException("cannot send a proposal", e);
         }
+    }
+
+    /** Prefers the last list while {@code /health} agrees with it, because only the list names the members. */
+    private Optional<Maintenance.Errors> alarmsWithoutProposal(ObservedMember member, Evidence before)
+            throws InterruptedException {
+        Optional<Maintenance.Errors> published = facts.alarms(member.address());
+        if (!isCommitPeriodic || before.errors().isEmpty()) {
+            return published;
+        }
+        boolean hadAlarm = !before.errors().get().alarms().isEmpty();
+        return published.filter(now -> now.alarms().isEmpty() == hadAlarm).or(before::errors);
     }
 
     /** Omits the learners that the poll has identified, because they reject every request of a survey. */

@@ -244,6 +244,9 @@ public record Observations(
                     ? Stream.empty()
                     : Stream.of(new Finding.Unchecked(Check.MEMBERS, List.of()));
         }
+        if (cluster.isAnonymous()) {
+            return Stream.of(new Finding.Unchecked(Check.LOGIN, List.of()));
+        }
         return Stream.of(
                         unchecked(Check.STATUS, member -> member.dbSizeBytes().isEmpty()),
                         unchecked(

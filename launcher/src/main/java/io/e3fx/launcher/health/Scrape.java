@@ -26,6 +26,7 @@ public record Scrape(Instant at, Optional<String> memberId, OptionalLong quotaBy
     static final String KEYS = "etcd_debugging_mvcc_keys_total";
     static final String REVISION = "etcd_debugging_mvcc_current_revision";
     static final String PUTS = "etcd_mvcc_put_total";
+    private static final String AUTH_REVISION = "etcd_debugging_auth_revision";
     private static final String ACTIVE_PEERS = "etcd_network_active_peers";
     private static final String COMPACT_REVISION = "etcd_debugging_mvcc_compact_revision";
     private static final String START_TIME = "process_start_time_seconds";
@@ -50,6 +51,7 @@ public record Scrape(Instant at, Optional<String> memberId, OptionalLong quotaBy
                             REVISION,
                             PUTS,
                             ACTIVE_PEERS,
+                            AUTH_REVISION,
                             COMPACT_REVISION),
                     Stream.of(Signal.values()).map(Signal::metric))
             .toList();
@@ -84,9 +86,16 @@ public record Scrape(Instant at, Optional<String> memberId, OptionalLong quotaBy
 
     /** The revision of the last compaction, which is not positive before the first one. e3fx members do not export it. */
     public OptionalLong compactRevision() {
-        return value(COMPACT_REVISION, "").stream()
-                .mapToLong(revision -> (long) revision)
-                .findFirst();
+        return revision(COMPACT_REVISION);
+    }
+
+    /** The revision of the v3 users and roles. Enabling authentication does not change it. */
+    public OptionalLong authRevision() {
+        return revision(AUTH_REVISION);
+    }
+
+    private OptionalLong revision(String name) {
+        return value(name, "").stream().mapToLong(revision -> (long) revision).findFirst();
     }
 
     /** Whether the member was once connected to the peer, and now reports it as disconnected. */

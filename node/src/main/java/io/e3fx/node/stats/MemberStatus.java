@@ -7,8 +7,9 @@ import java.util.List;
  *
  * @param store the v2 store
  * @param mvcc the v3 store
+ * @param authRevision the revision of the v3 users and roles
  */
-public record MemberStatus(Identity identity, Raft raft, Store store, Mvcc mvcc) {
+public record MemberStatus(Identity identity, Raft raft, Store store, Mvcc mvcc, long authRevision) {
     /**
      * The status of the v3 store.
      *

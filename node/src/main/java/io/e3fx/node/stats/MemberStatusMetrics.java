@@ -22,6 +22,10 @@ final class MemberStatusMetrics {
         metrics.raft(status.raft());
         metrics.store(status.store());
         metrics.mvcc(status.mvcc());
+        metrics.gauge(
+                "etcd_debugging_auth_revision",
+                "The current revision of the v3 users and roles.",
+                status.authRevision());
         return metrics.all;
     }
 

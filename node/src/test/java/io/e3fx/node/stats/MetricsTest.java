@@ -110,6 +110,7 @@ final class MetricsTest {
                         "etcd_server_is_learner 1.0",
                         "etcd_server_leader_changes_seen_total 3.0",
                         "etcd_debugging_mvcc_watcher_total 35.0",
+                        "etcd_debugging_auth_revision 36.0",
                         "etcd_server_proposals_pending 7.0",
                         "etcd_server_proposals_failed_total 8.0",
                         "etcd_server_proposals_committed_total 12.0",
@@ -174,7 +175,8 @@ final class MetricsTest {
                                 new MemberStatus.Operation(MemberStatus.Kind.READ, "getRecursive", 4, 1),
                                 new MemberStatus.Operation(MemberStatus.Kind.WRITE, "set", 6, 2),
                                 new MemberStatus.Operation(MemberStatus.Kind.EXPIRY, "expire", 9, 0))),
-                new MemberStatus.Mvcc(31, 32, 33, 34, 35));
+                new MemberStatus.Mvcc(31, 32, 33, 34, 35),
+                36);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         metrics.writeTo(bytes, status);
         return bytes.toString(UTF_8);

@@ -31,7 +31,6 @@ import io.e3fx.icons.Icon;
 import io.e3fx.launcher.cluster.AuthSetup;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.spec.ClusterException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -44,13 +43,13 @@ import java.util.stream.Stream;
 public final class AccountsTool implements Tool {
 
     private static final String ID = "access";
-    private static final int MIN_POLL_SECONDS = 10;
 
     public static final AppCommand OPEN =
             new AppCommand("accessPage", Icon.USERS, "Shortcut+4", AppCommand.Place.RAIL, Needs.NO_DIALOG);
 
     private final Page page;
     private final ClusterAccounts accounts;
+    private final AccountsPoll updates;
     private final Poll<Accounts> poll;
     private final Lazy<AccountsView> view = new Lazy<>(this::createView);
 
@@ -62,11 +61,12 @@ public final class AccountsTool implements Tool {
     private AccountsTool(Page page, ClusterAccounts accounts) {
         this.page = page;
         this.accounts = accounts;
-        poll = new Poll<>(page.context().background(), _ -> pollInterval(), () -> accounts::read);
+        updates = new AccountsPoll(accounts, page.cluster(), page.context().background());
+        poll = updates.poll();
     }
 
     private AccountsView createView() {
-        return new AccountsView(page, poll, accounts.user(), this::showForm);
+        return new AccountsView(page, updates, accounts.user(), this::showForm);
     }
 
     @Override
@@ -74,7 +74,6 @@ public final class AccountsTool implements Tool {
         panes.addPage(ID, page.text("page.access"), Icon.USERS, view::get);
         commands.on(OPEN, () -> panes.open(ID));
         panes.onLink(Link.SignIn.class, _ -> showForm(Action.SIGN_IN, AccountSelection.initial(accounts.user())));
-        page.cluster().onRecovery(poll::recover);
         page.scope().add(poll::close);
         List<PaletteAction> creations = Stream.of(Action.ADD_USER, Action.ADD_ROLE)
                 .map(action -> new PaletteAction(page.text("page.access"), page.text("accounts." + action), () -> {
@@ -89,16 +88,6 @@ public final class AccountsTool implements Tool {
                                 .isPresent()
                 ? List.of()
                 : creations);
-    }
-
-    /**
-     * Returns the pause between polls. Reading a user or a role costs a Raft entry, so the pause is one second for each
-     * of them. The minimum is {@link #MIN_POLL_SECONDS}.
-     */
-    private Duration pollInterval() {
-        Accounts last = poll.valueProperty().get().orElse(Accounts.UNKNOWN);
-        int count = last.users().size() + last.roles().size();
-        return Duration.ofSeconds(Math.max(MIN_POLL_SECONDS, count));
     }
 
     private void showForm(Action action, AccountSelection selection) {

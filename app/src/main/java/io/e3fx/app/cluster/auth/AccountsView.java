@@ -61,9 +61,9 @@ final class AccountsView extends BorderPane {
     private Optional<PathFilter> path = Optional.empty();
 
     AccountsView(
-            Page page, Poll<Accounts> poll, Optional<String> currentUser, BiConsumer<Action, AccountSelection> start) {
+            Page page, AccountsPoll updates, Optional<String> currentUser, BiConsumer<Action, AccountSelection> start) {
         this.page = page;
-        this.poll = poll;
+        poll = updates.poll();
         this.currentUser = currentUser;
         this.start = start;
         ui = page.controls("accounts");
@@ -97,7 +97,11 @@ final class AccountsView extends BorderPane {
         VBox master = Nodes.column(
                 "master", Nodes.row("panel-head", Nodes.segmented(users, roles), Nodes.grow(filter)), Nodes.grow(list));
         setCenter(Nodes.masterDetail(master, details(), 0.3));
-        setBottom(note);
+        Node manual = Nodes.row(
+                "task-line",
+                Nodes.truncating(Nodes.label(ui.text("manual"), "remark")),
+                Nodes.unshrinkable(ui.button("refresh", Icon.REFRESH, poll::refresh)));
+        setBottom(new VBox(note, Nodes.shownWhen(manual, updates.manual())));
 
         poll.activeProperty().bind(Nodes.onScreen(this));
         Subscriptions scope = page.scope();

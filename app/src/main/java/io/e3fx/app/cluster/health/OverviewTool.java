@@ -142,7 +142,7 @@ public final class OverviewTool implements Tool {
         });
         return new OverviewView(
                 health,
-                members.downtimeProperty(),
+                members,
                 findings,
                 table,
                 maintenance,

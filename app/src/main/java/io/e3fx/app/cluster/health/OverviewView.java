@@ -3,12 +3,13 @@ package io.e3fx.app.cluster.health;
 import io.e3fx.app.cluster.maintenance.MaintenanceView;
 import io.e3fx.app.cluster.members.Downtime;
 import io.e3fx.app.cluster.members.MembersView;
+import io.e3fx.app.cluster.members.MembersViewModel;
+import io.e3fx.app.cluster.members.ToleranceText;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.WrappingRow;
 import io.e3fx.icons.Icon;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,18 +30,23 @@ final class OverviewView extends BorderPane {
 
     OverviewView(
             HealthViewModel health,
-            ObservableValue<Optional<Downtime>> downtime,
+            MembersViewModel model,
             FindingsView findings,
             MembersView members,
             Optional<MaintenanceView> maintenance,
             Node lanes,
             Page page) {
         Texts texts = page.context().texts();
+        ObservableValue<Optional<Downtime>> downtime = model.downtimeProperty();
         VerdictView verdict = new VerdictView(health::checkAgain, texts);
         health.committedAtProperty().subscribe(verdict::showCommitTime);
-        Runnable copy = () -> page.host()
-                .copy(report(verdict, members, health, page.context().clock().instant()), texts.get("page.overview"));
+        Runnable copy = () -> page.host().copy(report(verdict, members, health, page), texts.get("page.overview"));
         verdict.summary().getChildren().add(page.controls("members").iconButton("copyOverview", Icon.COPY, copy));
+        verdict.summary().getChildren().add(verdict.tolerance());
+        page.scope()
+                .watch(
+                        model.clusterProperty(),
+                        cluster -> verdict.showTolerance(new ToleranceText(cluster, texts).headline()));
         HBox actions = new WrappingRow("overview-actions", members.actions());
         maintenance.ifPresent(actions.getChildren()::add);
         BorderPane header = new BorderPane();
@@ -83,12 +89,19 @@ final class OverviewView extends BorderPane {
         health.findingsProperty().subscribe(findings::show);
     }
 
-    private static String report(VerdictView verdict, MembersView members, HealthViewModel health, Instant now) {
+    private static String report(VerdictView verdict, MembersView members, HealthViewModel health, Page page) {
+        String name = page.host().tabName(page.cluster());
+        String cluster = page.session()
+                .access()
+                .expectedId()
+                .map(id -> page.text("members.report.cluster", name, id))
+                .orElse(name);
         String problems = health.findingsProperty().get().stream()
                 .map(finding -> "- " + finding.title() + "\n  " + finding.remedy())
                 .collect(Collectors.joining("\n"));
         return Stream.of(
-                        verdict.headline(now),
+                        cluster + "\n" + verdict.headline(page.context().clock().instant()),
+                        verdict.tolerance().getText(),
                         problems,
                         members.report(),
                         verdict.checksReport(health.verdictProperty().get()))

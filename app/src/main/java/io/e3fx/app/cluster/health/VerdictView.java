@@ -32,6 +32,7 @@ final class VerdictView {
     private final Label committedAt = Nodes.paragraph("", "step-details");
     private final VBox lastCommit = new VBox(committedAt);
     private final Label level = Nodes.unshrinkable(Nodes.label("", "health-verdict"));
+    private final Label tolerance = Nodes.hiddenWhenEmpty(Nodes.truncating(Nodes.label("")));
     private final HBox summary = Nodes.row("verdict-line", level);
     private final VBox checks = Nodes.column("steps");
     private final FoldingRow folded = new FoldingRow("health-checks", checks, List.of());
@@ -47,6 +48,15 @@ final class VerdictView {
 
     HBox summary() {
         return summary;
+    }
+
+    /** Says whether another member may fail. The caller adds it to the {@link #summary}. */
+    Label tolerance() {
+        return tolerance;
+    }
+
+    void showTolerance(String text) {
+        tolerance.setText(text);
     }
 
     /** A line that counts the checks, and unfolds to the result of each. */

@@ -192,7 +192,7 @@ public final class MaintenanceTool {
         page.form(Icon.WARNING, "maintenance.defragmentMember", member.name())
                 .focusingCancel()
                 .paragraph(stallsOthers ? ui.text("defragmentMember.leader", member.name()) : "")
-                .paragraph(model.missingVoters())
+                .paragraph(ui.texts().join(model.missingVoters(), model.tolerance()))
                 .writing(page.gate(), Impact.BULK)
                 .confirm(start);
     }

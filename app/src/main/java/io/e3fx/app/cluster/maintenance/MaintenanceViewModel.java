@@ -1,6 +1,7 @@
 package io.e3fx.app.cluster.maintenance;
 
 import io.e3fx.app.cluster.members.MemberAppearance;
+import io.e3fx.app.cluster.members.ToleranceText;
 import io.e3fx.app.session.changes.ChangeIntent;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeResult;
@@ -191,10 +192,16 @@ final class MaintenanceViewModel {
                 members.missingVoters().isEmpty()
                         ? texts.join(skipped, hasLearner ? texts.get("maintenance.RECLAIM.learner") : "")
                         : texts.join(missingVoters(), texts.get("maintenance.RECLAIM.unreachable"));
-            case DEFRAGMENT, MOVE_LEADER, CHECK -> skipped;
+            case DEFRAGMENT -> texts.join(skipped, tolerance());
+            case MOVE_LEADER, CHECK -> skipped;
             case SNAPSHOT -> members.ready().isEmpty() ? texts.get("maintenance.SNAPSHOT.noQuorum") : skipped;
             case COMPACT, DISARM -> "";
         };
+    }
+
+    /** Says whether the cluster can do without the member that a defragmentation blocks; empty if no voter is missing. */
+    String tolerance() {
+        return new ToleranceText(cluster.get(), texts).sentence();
     }
 
     /** Names the voters that are not available; empty if all are. */

@@ -65,19 +65,21 @@ public record MemberAppearance(Icon icon, String label, String styleClass) {
             case UNSTARTED -> new MemberAppearance(Icon.STARTING, texts.get("role.unstarted"), "degraded");
             case UNREACHABLE ->
                 member.isUnresponsive()
-                        ? new MemberAppearance(Icon.STALE, texts.get("role.unresponsive"), "degraded")
+                        ? unresponsive(texts)
                         : new MemberAppearance(Icon.STALE, texts.get("role.unreachable"), "neutral");
             case DOWN -> new MemberAppearance(Icon.DOWN, texts.get("role.down"), "down");
         };
     }
 
     private static MemberAppearance down(MembersViewModel.Card card, Texts texts, Instant now) {
-        return new MemberAppearance(
-                Icon.DOWN,
-                card.isProcess(ProcessState.Running.class)
-                        ? texts.get("role.silent")
-                        : downLabel(card.member(), texts, now),
-                "down");
+        if (card.isProcess(ProcessState.Running.class)) {
+            return unresponsive(texts);
+        }
+        return new MemberAppearance(Icon.DOWN, downLabel(card.member(), texts, now), "down");
+    }
+
+    private static MemberAppearance unresponsive(Texts texts) {
+        return new MemberAppearance(Icon.STALE, texts.get("role.unresponsive"), "degraded");
     }
 
     private static String downLabel(ObservedMember member, Texts texts, Instant now) {
@@ -100,7 +102,7 @@ public record MemberAppearance(Icon icon, String label, String styleClass) {
                         "role.leaderless",
                         "role.isolated",
                         "role.paused",
-                        "role.silent",
+                        "role.unresponsive",
                         "role.starting",
                         "role.stopping",
                         "role.killed",

@@ -224,7 +224,10 @@ public final class MemberStrip extends HBox implements AutoCloseable {
         }
         boolean isRoleUnknown = cluster.members().stream()
                 .anyMatch(member -> member.observedState() == ObservedMember.ObservedState.ROLE_UNKNOWN);
-        return texts.get(isRoleUnknown ? "members.leaderHidden" : "members.noLeader");
+        if (!isRoleUnknown) {
+            return texts.get("members.noLeader");
+        }
+        return texts.get(cluster.isAnonymous() ? "members.leaderUnknown" : "members.leaderHidden");
     }
 
     private static Label fact() {

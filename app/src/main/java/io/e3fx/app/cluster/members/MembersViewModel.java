@@ -178,7 +178,8 @@ public final class MembersViewModel {
                                 .map(this::withLocalName)
                                 .map(member -> actions.isLearner(member.name()) ? member.asLearner() : member)
                                 .toList(),
-                        seen.failure())
+                        seen.failure(),
+                        seen.isAnonymous())
                 .withPartitioned(faults.get().stream()
                         .filter(InjectedFault::isolates)
                         .map(InjectedFault::member)

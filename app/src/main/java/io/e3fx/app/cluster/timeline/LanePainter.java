@@ -88,7 +88,7 @@ record LanePainter(Pen pen, TimeAxis axis, History history, TimelineTexts texts)
             case FOLLOWER, LEARNER, UP -> Ink.FOLLOWER;
             case NO_LEADER, ISOLATED, UNRESPONSIVE, PAUSED, STARTING, UNSTARTED -> Ink.WARNING_FILL;
             case UNREACHABLE -> Ink.GRID;
-            case SILENT, STOPPED, KILLED, CRASHED -> Ink.DANGER_FILL;
+            case DOWN, STOPPED, KILLED, CRASHED -> Ink.DANGER_FILL;
         };
     }
 

@@ -16,9 +16,9 @@ enum Role {
     UP,
     NO_LEADER,
     ISOLATED,
-    /** The member does not respond, for an unknown reason. */
-    SILENT,
-    /** The member does not respond, but its peers are still connected to it. */
+    /** The member does not respond, and nothing suggests that it is running. */
+    DOWN,
+    /** The member does not respond, but its process runs or its peers are still connected to it. */
     UNRESPONSIVE,
     /** The member cannot be reached from this computer, and may be healthy. */
     UNREACHABLE,
@@ -43,7 +43,7 @@ enum Role {
                         .or(() -> card.process().map(Role::ofUnresponsive))
                         .or(() -> Optional.of(UNRESPONSIVE)
                                 .filter(_ -> card.member().isUnresponsive()))
-                        .orElse(card.member().observedState() == ObservedState.DOWN ? SILENT : UNREACHABLE);
+                        .orElse(card.member().observedState() == ObservedState.DOWN ? DOWN : UNREACHABLE);
         };
     }
 
@@ -66,7 +66,7 @@ enum Role {
             case ProcessState.Failed failed -> failed.isKilled() ? KILLED : CRASHED;
             case ProcessState.Paused _ -> PAUSED;
             case ProcessState.Starting _ -> STARTING;
-            case ProcessState.Running _, ProcessState.Stopping _ -> SILENT;
+            case ProcessState.Running _, ProcessState.Stopping _ -> UNRESPONSIVE;
         };
     }
 

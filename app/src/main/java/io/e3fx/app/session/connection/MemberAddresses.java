@@ -3,7 +3,9 @@ package io.e3fx.app.session.connection;
 import io.e3fx.app.ssh.Route;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.cluster.Member;
 import io.e3fx.client.members.AddressSurveyor;
+import io.e3fx.client.members.KnownMembers;
 import io.e3fx.client.members.MemberRoute;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember;
@@ -21,18 +23,36 @@ import java.util.TreeMap;
  * has revealed the same cluster ID. Immutable.
  *
  * @param byMemberId the addresses, as seen through the connection's tunnel
+ * @param listed the last member list, which is shown while the cluster does not provide one
  */
-public record MemberAddresses(String clusterId, Map<String, Endpoint> byMemberId) {
+public record MemberAddresses(String clusterId, Map<String, Endpoint> byMemberId, List<Member> listed) {
 
     public MemberAddresses {
         byMemberId = Collections.unmodifiableMap(new TreeMap<>(byMemberId));
+        listed = List.copyOf(listed);
+    }
+
+    public MemberAddresses(String clusterId, Map<String, Endpoint> byMemberId) {
+        this(clusterId, byMemberId, List.of());
+    }
+
+    public KnownMembers known() {
+        return new KnownMembers(Optional.of(clusterId), listed, byMemberId);
     }
 
     /** Returns what a connection knows after a poll in which a member has responded. */
     public static MemberAddresses afterPoll(ConnectionSettings access, String clusterId, ObservedCluster view) {
+        List<Member> listed = view.members().stream()
+                .map(member -> new Member(
+                        member.id(),
+                        member.name(),
+                        member.route().peerUrls(),
+                        member.route().advertised(),
+                        member.isLearner()))
+                .toList();
         if (access.route().orElse(null) instanceof Route.Command) {
             // Any other address would bypass the tunnel.
-            return new MemberAddresses(clusterId, Map.of());
+            return new MemberAddresses(clusterId, Map.of(), listed);
         }
         Map<String, Endpoint> before = access.members()
                 .filter(known -> known.clusterId.equals(clusterId))
@@ -44,7 +64,7 @@ public record MemberAddresses(String clusterId, Map<String, Endpoint> byMemberId
                     .filter(address -> !access.endpoints().contains(address))
                     .ifPresent(address -> now.put(voter.id(), address));
         }
-        return new MemberAddresses(clusterId, now);
+        return new MemberAddresses(clusterId, now, listed);
     }
 
     private static Optional<Endpoint> addressOf(ObservedMember voter, Optional<Endpoint> before) {

@@ -1,11 +1,14 @@
 package io.e3fx.app.session.members;
 
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.MemberAddresses;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.cluster.MemberPoller.Response;
+import io.e3fx.client.members.GuestLocator;
+import io.e3fx.client.members.KnownMembers;
 import io.e3fx.client.members.MemberObserver;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.client.members.ObservedMember.ObservedState;
@@ -64,7 +67,7 @@ public final class MemberPollLoop implements Runnable {
             ConnectionSettings access,
             StandIns standIns,
             WatchLoop watch,
-            TwinCheck twins,
+            ClusterClient anyClusterClient,
             PeerConnections.Metrics metrics,
             ExecutorService executor,
             Consumer<? super MemberPoll> sink,
@@ -78,7 +81,12 @@ public final class MemberPollLoop implements Runnable {
         this.executor = executor;
         this.sink = sink;
         this.poller = new MemberPoller(client, access.scheduler());
-        this.observer = new MemberObserver(poller, access.enteredAddresses(), twins, metrics);
+        this.observer = new MemberObserver(poller, access.enteredAddresses(), TwinCheck.of(anyClusterClient), metrics);
+        KnownMembers remembered = access.members().map(MemberAddresses::known).orElse(KnownMembers.NONE);
+        anyClusterClient
+                .guest()
+                .ifPresent(guest -> observer.useGuests(
+                        new GuestLocator(guest, remembered, access.enteredAddresses(), access.scheduler())));
         isFirstSearch = standIns.hasCandidates();
         if (isFirstSearch) {
             watch.setSearch(WatchLoop.StandInSearch.RUNNING);
@@ -95,10 +103,9 @@ public final class MemberPollLoop implements Runnable {
                 long startNanos = access.scheduler().nanoTime();
                 Instant startedAt = access.scheduler().instant();
                 boolean wasDenied = isDenied;
-                // Skip polling if the credentials were rejected and not even the member list could be read. Polling
-                // resumes when the user reconnects.
-                if (!wasDenied || !view.members().isEmpty() || !watch.isSuspended()) {
-                    isDenied = false;
+                // Skip polling if the credentials were rejected and no member is known. Polling resumes when the user
+                // reconnects.
+                if (!isLoginPaused() || !view.members().isEmpty()) {
                     view = poll(false);
                 }
                 if (isDenied && !wasDenied) {
@@ -113,6 +120,10 @@ public final class MemberPollLoop implements Runnable {
         } catch (RejectedExecutionException _) {
             // The session was closed in the middle of a round.
         }
+    }
+
+    private boolean isLoginPaused() {
+        return isDenied && watch.isSuspended();
     }
 
     /** Pauses after the current round, or resumes. May be called by any thread. */
@@ -147,8 +158,10 @@ public final class MemberPollLoop implements Runnable {
             if (forgetsPeers) {
                 observer.forgetPeers();
             }
+            observer.setLoginPaused(isLoginPaused());
+            isDenied = false;
             ObservedCluster view = observe();
-            boolean hasStandIns = standIns.afterPoll(view);
+            boolean hasStandIns = standIns.afterPoll(view.unlessAnonymous());
             if (isFirstSearch) {
                 isFirstSearch = false;
                 watch.setSearch(hasStandIns ? WatchLoop.StandInSearch.FOUND : WatchLoop.StandInSearch.OVER);

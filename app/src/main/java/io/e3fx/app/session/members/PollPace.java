@@ -21,6 +21,9 @@ public final class PollPace {
     private static final Duration QUIET = Duration.ofSeconds(1);
     private static final int ROUNDS_UNTIL_QUIET = 20;
 
+    /** Without a login, a poll takes up to three requests per member. */
+    private static final Duration ANONYMOUS = Duration.ofSeconds(2);
+
     /** When a hidden tab polls again after a change. This is long enough to tell an election from a lost quorum. */
     private static final Duration FOLLOW_UP = Duration.ofSeconds(4);
 
@@ -71,6 +74,9 @@ public final class PollPace {
     }
 
     private Duration pause(Duration elapsed) {
+        if (!isHidden && previous.isAnonymous()) {
+            return ANONYMOUS;
+        }
         if (!isHidden) {
             return quietRounds < ROUNDS_UNTIL_QUIET ? BUSY : QUIET;
         }

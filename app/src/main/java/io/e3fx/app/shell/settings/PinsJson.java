@@ -3,8 +3,10 @@ package io.e3fx.app.shell.settings;
 import io.e3fx.app.session.connection.Address;
 import io.e3fx.app.session.connection.MemberAddresses;
 import io.e3fx.app.session.connection.Origin;
+import io.e3fx.client.cluster.Member;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.json.JsonObject;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,9 +30,22 @@ final class PinsJson {
             known.byMemberId()
                     .forEach((id, url) ->
                             members.add(JsonObject.EMPTY.with("id", id).with("url", url.toString())));
-            all.add(json(connection, known.clusterId()).with("members", members));
+            all.add(json(connection, known.clusterId())
+                    .with("members", members)
+                    .with("listed", known.listed().stream().map(PinsJson::json).toList()));
         });
         return all;
+    }
+
+    private static JsonObject json(Member member) {
+        return JsonObject.EMPTY
+                .with("id", member.id())
+                .with("name", member.name())
+                .with("peerUrls", member.peerUrls().stream().map(URI::toString).toList())
+                .with(
+                        "clientUrls",
+                        member.clientUrls().stream().map(URI::toString).toList())
+                .with("learner", member.isLearner());
     }
 
     private static JsonObject json(Origin connection, String clusterId) {
@@ -59,6 +74,22 @@ final class PinsJson {
         for (JsonObject member : json.objects("members")) {
             new Address(member.text("url")).endpoint().ifPresent(url -> byMemberId.put(member.text("id"), url));
         }
-        return new MemberAddresses(json.text("cluster"), byMemberId);
+        return new MemberAddresses(json.text("cluster"), byMemberId, listed(json));
+    }
+
+    /** The list is only a cache, so one that cannot be read is dropped. */
+    private static List<Member> listed(JsonObject json) {
+        try {
+            return json.objects("listed").stream()
+                    .map(member -> new Member(
+                            member.text("id"),
+                            member.text("name"),
+                            member.texts("peerUrls").stream().map(URI::create).toList(),
+                            member.texts("clientUrls").stream().map(URI::create).toList(),
+                            member.isTrue("learner")))
+                    .toList();
+        } catch (IllegalArgumentException _) {
+            return List.of();
+        }
     }
 }

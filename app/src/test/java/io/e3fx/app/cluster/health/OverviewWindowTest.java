@@ -102,7 +102,8 @@ class OverviewWindowTest extends KitWindow {
         driver.click("#members-copyOverview");
 
         assertThat(FxExtension.onFx(() -> Clipboard.getSystemClipboard().getString()))
-                .startsWith("Unhealthy")
+                .startsWith(cluster.endpoints().getFirst().authority())
+                .containsPattern(", cluster ID \\p{XDigit}+\nUnhealthy")
                 .contains(
                         "- NOSPACE",
                         "m1: Leader",

@@ -56,7 +56,7 @@ class HistoryTest {
         assertThat(roleAt(0, 0)).contains(Role.LEADER);
         assertThat(roleAt(0, 500)).as("between the polls that bracket a change").isEmpty();
         assertThat(history.events()).extracting(TimelineEvent::earliest).containsExactly(at(1_000), at(0), at(0));
-        assertThat(roleAt(0, 2_500)).contains(Role.SILENT);
+        assertThat(roleAt(0, 2_500)).contains(Role.DOWN);
         assertThat(roleAt(1, 2_500)).contains(Role.LEADER);
     }
 

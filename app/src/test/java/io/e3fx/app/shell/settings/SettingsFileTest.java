@@ -18,12 +18,14 @@ import io.e3fx.app.session.connection.MemberAddresses;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.RecentExports;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.cluster.Member;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.json.JsonObject;
 import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -281,7 +283,14 @@ class SettingsFileTest {
                                 .withMembers(
                                         ORDERS.origin(),
                                         Optional.of(new MemberAddresses(
-                                                "c1", Map.of("b2", Endpoint.parse("https://[::1]:22379")))))),
+                                                "c1",
+                                                Map.of("b2", Endpoint.parse("https://[::1]:22379")),
+                                                List.of(new Member(
+                                                        "b2",
+                                                        "second",
+                                                        List.of(URI.create("https://b:2380")),
+                                                        List.of(URI.create("unix://b:0")),
+                                                        true)))))),
                 "open:1");
         SettingsFile file = new SettingsFile(folder.resolve("new"));
         file.save(settings);

@@ -58,6 +58,11 @@ public interface ClusterClient extends AutoCloseable {
      */
     Optional<String> guestClusterId(Endpoint address) throws EtcdException, InterruptedException;
 
+    /** Returns access without a login; empty if this API needs none for {@link #members} and {@link #stats}. */
+    default Optional<GuestRequests> guest() {
+        return Optional.empty();
+    }
+
     /** Returns access to the keys with {@linkplain Retries#brief brief retries}, valid until this client is closed. */
     KeyAccess keys();
 

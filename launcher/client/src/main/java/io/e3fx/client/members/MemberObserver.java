@@ -2,10 +2,13 @@ package io.e3fx.client.members;
 
 import static java.util.function.Predicate.not;
 
+import io.e3fx.client.Attempt;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.FailureRank;
 import io.e3fx.client.Reply;
+import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.cluster.GuestRequests;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.cluster.MemberPoller.Response;
@@ -44,6 +47,12 @@ public final class MemberObserver {
     private final DeniedMembers deniedMembers;
     private List<Member> knownMembers = List.of();
     private Optional<String> clusterId = Optional.empty();
+    private Optional<GuestLocator> guests = Optional.empty();
+    private ObservedCluster lastView = ObservedCluster.NOTHING;
+    private boolean isLoginPaused;
+
+    /** The addresses of members that have responded only to a guest at their last probe. */
+    private final Set<Endpoint> cutOff = ConcurrentHashMap.newKeySet();
 
     /** Where the members were last found. These outlast the list, because the entered addresses may all be down. */
     private List<Endpoint> discovered = List.of();
@@ -75,6 +84,16 @@ public final class MemberObserver {
         silentMembers.forgetPeers();
     }
 
+    /** Makes later polls {@linkplain ObservedCluster#isAnonymous anonymous} while no login is possible. */
+    public void useGuests(GuestLocator locator) {
+        guests = Optional.of(locator);
+    }
+
+    /** Sets whether anonymous polls continue without trying the login, because it was rejected. */
+    public void setLoginPaused(boolean isPaused) {
+        isLoginPaused = isPaused;
+    }
+
     /** Replaces the entered addresses for later polls. */
     public void useAddresses(EnteredAddresses others) {
         enteredAddresses = others;
@@ -93,7 +112,17 @@ public final class MemberObserver {
             FanOut.Poll<Response, Response> withIndexes,
             Consumer<? super Map<Endpoint, ObservedState>> stateListener)
             throws InterruptedException {
-        Optional<EtcdException> listFailure = list();
+        Optional<EtcdException> listFailure = isLoginFutile() ? lastView.failure() : list();
+        if (guests.isPresent() && listFailure.filter(this::callsForGuest).isPresent()) {
+            Optional<Round> anonymous = guests.get().locate(enteredAddresses);
+            if (anonymous.isPresent()) {
+                List<ObservedMember> members =
+                        describe(anonymous.get(), guests.get().foreign(), executor, response -> response);
+                lastView = new ObservedCluster(members, listFailure, /* isAnonymous= */ true);
+                stateListener.accept(observedStates(lastView, anonymous.get()));
+                return lastView;
+            }
+        }
         foreign.clear();
         Round round = locator.locate(knownMembers);
         boolean lacksList = knownMembers.isEmpty()
@@ -110,6 +139,45 @@ public final class MemberObserver {
                     .flatMap(location -> location.address().stream())
                     .toList();
         }
+        if (guests.isPresent() && listFailure.isEmpty()) {
+            guests.get().remember(clusterId, round);
+        }
+        FanOut.Poll<Response, Response> unlessCutOff =
+                status -> cutOff.contains(status.stats().endpoint()) ? status : withIndexes.of(status);
+        lastView = new ObservedCluster(describe(round, foreign, executor, unlessCutOff), listFailure);
+        stateListener.accept(observedStates(lastView, round));
+        return lastView;
+    }
+
+    /** A login that needs a missing leader would only delay the poll by its timeout. */
+    private boolean isLoginFutile() {
+        if (!lastView.isAnonymous()) {
+            return false;
+        }
+        boolean lacksLeader = lastView.upCount() > 0
+                && lastView.members().stream()
+                        .noneMatch(member -> member.observedState().isConnected());
+        return isLoginPaused || (lacksLeader && isLoginPending());
+    }
+
+    private boolean isLoginPending() {
+        return client.guest().filter(GuestRequests::isLoginPending).isPresent();
+    }
+
+    /** Whether the member list has failed in a way that a guest's requests may not. */
+    private boolean callsForGuest(EtcdException failure) {
+        if (FailureRank.of(failure) == FailureRank.CERTIFICATE) {
+            return false;
+        }
+        return failure.needsLogin() || (failure.isTransient() && (isLoginPending() || knownMembers.isEmpty()));
+    }
+
+    private List<ObservedMember> describe(
+            Round round,
+            Set<Endpoint> ofOtherCluster,
+            ExecutorService executor,
+            FanOut.Poll<Response, Response> withIndexes)
+            throws InterruptedException {
         List<Location> silent = round.locations().stream()
                 .filter(location -> location.response().isEmpty())
                 .toList();
@@ -119,10 +187,9 @@ public final class MemberObserver {
                 location -> responding(location, withIndexes));
         List<ObservedMember> members =
                 new ArrayList<>(client.hasStatusCall() ? deniedMembers.describe(responding, executor) : responding);
-        members.addAll(silentMembers.describe(silent, new ObservedCluster(members, listFailure), round, foreign));
-        ObservedCluster view = new ObservedCluster(members, listFailure);
-        stateListener.accept(observedStates(view, round));
-        return view;
+        members.addAll(
+                silentMembers.describe(silent, new ObservedCluster(members, Optional.empty()), round, ofOtherCluster));
+        return members;
     }
 
     private Optional<EtcdException> list() throws InterruptedException {
@@ -142,6 +209,10 @@ public final class MemberObserver {
     }
 
     private Optional<Response> probe(MemberPoller poller, Endpoint address) throws InterruptedException {
+        Optional<Response> stillCutOff = cutOff.remove(address) ? probeCutOff(address) : Optional.empty();
+        if (stillCutOff.isPresent()) {
+            return stillCutOff;
+        }
         try {
             Response response = poller.request(address);
             Optional<String> reported = response.stats().clusterId();
@@ -152,9 +223,29 @@ public final class MemberObserver {
         } catch (EtcdException failure) {
             if (failure.is(FailureCause.CLUSTER_ID_MISMATCH)) {
                 foreign.add(address);
+            } else if (mayWaitForToken(failure)) {
+                return probeCutOff(address);
             }
         }
         return Optional.empty();
+    }
+
+    /** A token contains a Raft index, and a member that is cut off waits for that index instead of responding. */
+    private boolean mayWaitForToken(EtcdException failure) {
+        if (!(failure instanceof UnavailableException unavailable)
+                || client.guest().filter(GuestRequests::hasToken).isEmpty()) {
+            return false;
+        }
+        return unavailable.attempts().stream().noneMatch(attempt -> attempt.kind() == Attempt.Kind.NOT_CONNECTED);
+    }
+
+    private Optional<Response> probeCutOff(Endpoint address) throws InterruptedException {
+        if (guests.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Response> response = guests.get().probeLeaderless(address);
+        response.ifPresent(_ -> cutOff.add(address));
+        return response;
     }
 
     /**

@@ -15,8 +15,9 @@ import java.util.Set;
  *
  * @param members sorted by name; members partitioned from the leader are marked as isolated
  * @param failure why the member list could not be read, in which case the previous list is used
+ * @param isAnonymous whether the members were asked without a login, because that had failed
  */
-public record ObservedCluster(List<ObservedMember> members, Optional<EtcdException> failure) {
+public record ObservedCluster(List<ObservedMember> members, Optional<EtcdException> failure, boolean isAnonymous) {
 
     /** The state before the first poll. */
     public static final ObservedCluster NOTHING = new ObservedCluster(List.of(), Optional.empty());
@@ -27,6 +28,15 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
                 .map(member -> isPartitioned(member, leader) ? member.with(ObservedState.ISOLATED) : member)
                 .sorted(Comparator.comparing(ObservedMember::name).thenComparing(ObservedMember::id))
                 .toList();
+    }
+
+    public ObservedCluster(List<ObservedMember> members, Optional<EtcdException> failure) {
+        this(members, failure, false);
+    }
+
+    /** Returns what a feature that needs a login can work with. */
+    public ObservedCluster unlessAnonymous() {
+        return isAnonymous ? new ObservedCluster(List.of(), failure) : this;
     }
 
     /** Returns the member that reports itself as leader; if several do, the one with the highest term. */
@@ -127,7 +137,8 @@ public record ObservedCluster(List<ObservedMember> members, Optional<EtcdExcepti
                                         ? member.with(ObservedState.ISOLATED)
                                         : member)
                         .toList(),
-                failure);
+                failure,
+                isAnonymous);
     }
 
     /** Whether a learner, and no voter, responds at this endpoint. */

@@ -18,7 +18,7 @@ import java.util.OptionalLong;
  * @param raftIndex the Raft index that the member reports
  * @param etcdIndex the index of the newest applied change
  * @param latency the response time
- * @param downSince when the member stopped responding; empty if it was already down at the first poll
+ * @param downSince when a member that is down last responded; empty if it was already down at the first poll
  * @param status the database status and alarms; absent while the member is down, in the v2 API, and for users who may
  *     not call Status
  * @param route how the member is reached, or why it cannot be

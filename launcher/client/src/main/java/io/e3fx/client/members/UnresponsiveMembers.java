@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,10 +26,10 @@ final class UnresponsiveMembers {
 
     private final PeerConnections peers;
     private final InstantSource clock;
-    private final Map<String, Instant> downSince = new HashMap<>();
+    private final Map<String, Instant> lastResponses = new HashMap<>();
 
-    /** The members that were seen running. Only for them is it known since when they are down. */
-    private final Set<String> seenRunning = new HashSet<>();
+    /** When a peer last reported each member as running. This times the outage of one that has never responded. */
+    private final Map<String, Instant> lastReports = new HashMap<>();
 
     UnresponsiveMembers(PeerConnections.Metrics metrics, InstantSource clock) {
         this.peers = new PeerConnections(metrics, clock);
@@ -74,16 +73,10 @@ final class UnresponsiveMembers {
                         isWitnessConnected,
                         witness.isPresent() && isAtAny(location, foreign)))
                 .toList();
-        downSince
-                .keySet()
-                .retainAll(views.stream()
-                        .filter(member -> member.observedState() == ObservedState.DOWN)
-                        .map(ObservedMember::id)
-                        .toList());
-        responding.members().forEach(member -> seenRunning.add(member.id()));
+        responding.members().forEach(member -> lastResponses.put(member.id(), clock.instant()));
         views.stream()
                 .filter(member -> member.route().report().isRunning())
-                .forEach(member -> seenRunning.add(member.id()));
+                .forEach(member -> lastReports.put(member.id(), clock.instant()));
         return views;
     }
 
@@ -139,9 +132,8 @@ final class UnresponsiveMembers {
                 none,
                 none,
                 Optional.empty(),
-                observedState == ObservedState.DOWN && seenRunning.contains(member.id())
-                        ? Optional.of(downSince.computeIfAbsent(member.id(), _ -> clock.instant()))
-                        : Optional.empty(),
+                Optional.ofNullable(lastResponses.getOrDefault(member.id(), lastReports.get(member.id())))
+                        .filter(_ -> observedState == ObservedState.DOWN),
                 member.isLearner(),
                 Optional.empty(),
                 new MemberRoute(

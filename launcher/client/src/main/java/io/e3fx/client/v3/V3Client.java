@@ -10,6 +10,7 @@ import io.e3fx.client.Reply;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.auth.AccountAccess;
 import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.cluster.GuestRequests;
 import io.e3fx.client.cluster.Member;
 import io.e3fx.client.cluster.MemberChange;
 import io.e3fx.client.cluster.MemberStats;
@@ -243,6 +244,15 @@ public final class V3Client implements ClusterClient, KeyHistory {
 
     @Override
     public Reply<List<Member>> members() throws EtcdException, InterruptedException {
+        return members(calls);
+    }
+
+    @Override
+    public Optional<GuestRequests> guest() {
+        return Optional.of(new V3GuestRequests(calls));
+    }
+
+    static Reply<List<Member>> members(V3Calls calls) throws EtcdException, InterruptedException {
         return toMembers(calls.call(V3Method.MEMBERS, MemberListRequest.getDefaultInstance())
                 .map(MemberListResponse::getMembersList));
     }
@@ -315,12 +325,14 @@ public final class V3Client implements ClusterClient, KeyHistory {
 
     @Override
     public Reply<MemberStats> stats() throws EtcdException, InterruptedException {
-        Reply<StatusResponse> reply;
         try {
-            reply = calls.call(V3Method.STATUS, StatusRequest.getDefaultInstance());
+            return toStats(calls.call(V3Method.STATUS, StatusRequest.getDefaultInstance()));
         } catch (RejectedException rejected) {
             return statsWithoutStatus(rejected.endpoint().orElseThrow(() -> rejected));
         }
+    }
+
+    static Reply<MemberStats> toStats(Reply<StatusResponse> reply) {
         StatusResponse status = reply.value();
         long id = status.getHeader().getMemberId();
         MemberStats.Role role = status.getLeader() == 0
@@ -361,7 +373,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
     }
 
     /** A learner does not serve MemberList, so we know only that it is up. */
-    private static Reply<MemberStats> learnerStats(Endpoint member) {
+    static Reply<MemberStats> learnerStats(Endpoint member) {
         OptionalLong none = OptionalLong.empty();
         return new Reply<>(minimalStats("", MemberStats.Role.UNKNOWN), none, none, none, Optional.empty(), member);
     }
@@ -372,7 +384,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
                 .map(list -> minimalStats(Long.toHexString(list.getHeader().getMemberId()), role));
     }
 
-    private static MemberStats minimalStats(String id, MemberStats.Role role) {
+    static MemberStats minimalStats(String id, MemberStats.Role role) {
         return new MemberStats(id, role, Optional.empty(), Optional.empty());
     }
 

@@ -48,7 +48,7 @@ class UnresponsiveMembersTest {
         metrics = DISCONNECTED;
         ObservedMember down = poll(LEADER, "a");
         assertThat(down.observedState()).isEqualTo(DOWN);
-        assertThat(down.downSince()).contains(now);
+        assertThat(down.downSince()).contains(now.minusSeconds(1));
     }
 
     @Test

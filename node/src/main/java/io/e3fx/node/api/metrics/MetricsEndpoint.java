@@ -77,7 +77,8 @@ final class MetricsEndpoint {
                         v3.bytes(),
                         applied.state().v3QuotaBytes(),
                         v3.keyspace().live().size(),
-                        v3Watchers.getAsInt()));
+                        v3Watchers.getAsInt()),
+                applied.state().v3Auth().revision());
     }
 
     private MemberStatus.Raft raft() {

@@ -123,11 +123,9 @@ final class GrpcTransport implements V3Transport {
     /**
      * Checks whether a member has no leader or is just unresponsive, by sending a request with {@code hasleader}
      * metadata. No login is needed, because etcd checks that metadata first.
-     *
-     * @return whether the member has responded
-     * @throws GrpcException only if the member reports that it has no leader
      */
-    private boolean requireLeader(Endpoint endpoint) throws GrpcException, InterruptedException {
+    @Override
+    public boolean requireLeader(Endpoint endpoint) throws GrpcException, InterruptedException {
         Duration timeout = Collections.min(List.of(limits.responseTimeout(), LEADER_CHECK_TIMEOUT));
         try {
             var _ = withResponseTimeout(timeout)

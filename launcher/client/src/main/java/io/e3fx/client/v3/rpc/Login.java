@@ -103,6 +103,15 @@ final class Login {
         }
     }
 
+    synchronized boolean hasToken() {
+        return token.isPresent();
+    }
+
+    /** Whether the next request must log in first. */
+    synchronized boolean isPending() {
+        return token.isEmpty() && user.isPresent() && isNeeded;
+    }
+
     private boolean needsLogin() throws GrpcException {
         if (hasWorked && clock.since(rejectedNanos).compareTo(REJECTION_PAUSE) >= 0) {
             rejection = Optional.empty();
@@ -110,7 +119,7 @@ final class Login {
         if (rejection.isPresent()) {
             throw rejection.get();
         }
-        return token.isEmpty() && user.isPresent() && isNeeded;
+        return isPending();
     }
 
     /**

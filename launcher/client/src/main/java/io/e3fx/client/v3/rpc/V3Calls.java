@@ -350,11 +350,33 @@ public final class V3Calls {
         var _ = execute(true, endpoint -> asUser(endpoint, V3Method.AUTHENTICATE, token -> token));
     }
 
+    public boolean hasToken() {
+        return login.hasToken();
+    }
+
+    /** Whether the next call must log in first, which needs a quorum. */
+    public boolean isLoginPending() {
+        return login.isPending();
+    }
+
+    /** Returns a view that calls only the given member, and sends neither a password nor a token. */
+    public V3Calls asGuest(Endpoint member) {
+        Login none = new Login(Optional.empty(), options.passwordGuard(), transport, scheduler());
+        return new V3Calls(List.of(member), options, transport, none, readableKeys, database, learners, versions);
+    }
+
+    /** What every release of etcd reveals without a login. */
+    public record GuestStatus(String memberId, boolean hasLeader) {}
+
+    public Reply<GuestStatus> guestStatus(Endpoint member) throws EtcdException, InterruptedException {
+        V3Calls guest = asGuest(member);
+        return guest.execute(
+                true, _ -> guest.asUser(member, V3Method.WATCH, _ -> GuestIdentity.status(transport, member)));
+    }
+
     /** Tries a login. It does not use this connection's token, which a change of the password may have revoked. */
     public PasswordCheck checkPassword(String user, String password) throws InterruptedException {
-        Login none = new Login(Optional.empty(), options.passwordGuard(), transport, scheduler());
-        V3Calls guest = new V3Calls(
-                List.of(rotation.current()), options, transport, none, readableKeys, database, learners, versions);
+        V3Calls guest = asGuest(rotation.current());
         try {
             var _ = guest.call(
                     V3Method.AUTHENTICATE,

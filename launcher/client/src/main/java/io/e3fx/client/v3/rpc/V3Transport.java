@@ -38,6 +38,16 @@ public interface V3Transport extends AutoCloseable {
             Endpoint endpoint, V3Method<A> rpc, List<? extends Message> requests, Optional<String> token)
             throws IOException, GrpcException, InterruptedException;
 
+    /**
+     * Asks a member whether it has a leader, without a login.
+     *
+     * @return whether the member has responded
+     * @throws GrpcException only if the member reports that it has no leader
+     */
+    default boolean requireLeader(Endpoint endpoint) throws GrpcException, InterruptedException {
+        return true;
+    }
+
     /** Finds out whether the address leads to several members. */
     default Routing routing(Endpoint address, Optional<String> token)
             throws IOException, GrpcException, InterruptedException {

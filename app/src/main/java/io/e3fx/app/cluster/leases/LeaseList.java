@@ -1,6 +1,8 @@
 package io.e3fx.app.cluster.leases;
 
+import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.ClusterLeases;
+import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.app.ui.LeaseCountdowns;
@@ -11,6 +13,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.transport.RequestBudget.Priority;
+import io.e3fx.client.tree.Event;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -57,6 +61,9 @@ final class LeaseList implements AutoCloseable {
     /** The leases that have turned out not to exist since the last poll. */
     private final Set<Long> gone = new HashSet<>();
 
+    /** The leases that have got a matching key which the read in flight may not show. */
+    private final Set<Long> attachedDuringRead = new HashSet<>();
+
     private Supplier<List<Long>> shown = List::of;
     private LeaseFilter filter = LeaseFilter.of("");
     private Set<Long> searched = Set.of();
@@ -87,6 +94,42 @@ final class LeaseList implements AutoCloseable {
             searchKeys(Duration.ZERO);
             showRows();
         });
+    }
+
+    /** Makes the list react to what happens in its tab. */
+    void follow(ShownCluster cluster) {
+        cluster.onRecovery(poll::recover);
+        cluster.onWatchUpdates(this::accept);
+    }
+
+    /** A search covers each lease once, so the watch must report the matching keys that are attached later. */
+    private void accept(List<WatchUpdate> changes) {
+        if (filter.text().isEmpty()) {
+            return;
+        }
+        boolean hasNewMatch = false;
+        for (WatchUpdate change : changes) {
+            if (change instanceof WatchUpdate.Reload) {
+                forgetSearch();
+            } else if (change instanceof WatchUpdate.Changed(Event event) && attachesMatch(event)) {
+                long id = event.node().lease();
+                hasNewMatch |= withMatchingKey.add(id);
+                attachedDuringRead.add(id);
+            }
+        }
+        if (hasNewMatch) {
+            showRows();
+        }
+    }
+
+    private boolean attachesMatch(Event event) {
+        return !event.isDelete()
+                && event.node().lease() != 0
+                && matches(event.node().path().key());
+    }
+
+    private boolean matches(Key key) {
+        return keyText.apply(key).contains(filter.text());
     }
 
     /** Polls the IDs of all leases. */
@@ -132,13 +175,17 @@ final class LeaseList implements AutoCloseable {
 
     void setFilter(String text) {
         filter = LeaseFilter.of(text);
+        forgetSearch();
+        withMatchingKey = new HashSet<>();
+        searchKeys(SEARCH_DEBOUNCE);
+        showRows();
+    }
+
+    private void forgetSearch() {
         search.cancel();
         isSearching = false;
         searchFailure = Optional.empty();
         searched = Set.of();
-        withMatchingKey = new HashSet<>();
-        searchKeys(SEARCH_DEBOUNCE);
-        showRows();
     }
 
     /** Reads what is missing or outdated of the leases on screen. Call when they change, and at least once a second. */
@@ -150,6 +197,7 @@ final class LeaseList implements AutoCloseable {
             return;
         }
         isReading = true;
+        attachedDuringRead.clear();
         requested.addAll(due);
         background.poll(
                 () -> leases.read(due, Priority.VISIBLE),
@@ -182,11 +230,20 @@ final class LeaseList implements AutoCloseable {
         read.forEach(details::remove);
         listed.leases().forEach(lease -> details.put(lease.id(), Optional.of(lease)));
         listed.denied().forEach(id -> details.put(id, Optional.empty()));
-        if (gone.addAll(read.stream().filter(id -> !details.containsKey(id)).toList())) {
+        boolean hasLostMatch = withMatchingKey.removeAll(
+                listed.leases().stream().filter(this::lacksMatch).map(Lease::id).collect(Collectors.toSet()));
+        boolean hasLostLease =
+                gone.addAll(read.stream().filter(id -> !details.containsKey(id)).toList());
+        if (hasLostMatch || hasLostLease) {
             showRows();
         } else {
             updated();
         }
+    }
+
+    private boolean lacksMatch(Lease lease) {
+        boolean hasAllKeys = lease.keyCount() == lease.keys().size() && !attachedDuringRead.contains(lease.id());
+        return hasAllKeys && lease.keys().stream().noneMatch(this::matches);
     }
 
     /** Searches the keys of the leases that have not been searched for this filter, such as those granted since. */
@@ -240,9 +297,7 @@ final class LeaseList implements AutoCloseable {
 
     private boolean hasKey(long id) {
         return details.containsKey(id)
-                && lease(id).stream()
-                        .flatMap(lease -> lease.keys().stream())
-                        .anyMatch(key -> keyText.apply(key).contains(filter.text()));
+                && lease(id).stream().flatMap(lease -> lease.keys().stream()).anyMatch(this::matches);
     }
 
     private void updated() {

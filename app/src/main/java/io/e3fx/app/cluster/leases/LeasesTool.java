@@ -59,7 +59,7 @@ public record LeasesTool(Page page) implements Tool {
             panes.open(ID);
             view.get().select(lease.id());
         });
-        page.cluster().onRecovery(model.list().poll()::recover);
+        model.list().follow(page.cluster());
         page.scope().add(model::close);
     }
 

@@ -271,7 +271,9 @@ class V3ConnectionTest {
                     .isInstanceOf(EtcdException.class);
         }
 
-        assertThat(requests).as("one login each for actions and polls").hasSize(2);
+        assertThat(requests)
+                .as("one login each for actions and polls, and one attempt to list the members as a guest")
+                .hasSize(3);
     }
 
     private void assertPassesTheCheck(ConnectionSettings access) {

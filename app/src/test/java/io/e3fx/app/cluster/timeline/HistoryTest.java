@@ -52,7 +52,7 @@ class HistoryTest {
         assertThat(poll(2_000, 3, 1, DOWN, LEADER, FOLLOWER)).isTrue();
         assertThat(poll(3_000, 3, 1, DOWN, LEADER, FOLLOWER)).isFalse();
 
-        assertThat(events()).containsExactly("m1 elected leader, term 3", "m1: No leader", "m0: No response");
+        assertThat(events()).containsExactly("m1 elected leader, term 3", "m1: No leader", "m0: Down");
         assertThat(roleAt(0, 0)).contains(Role.LEADER);
         assertThat(roleAt(0, 500)).as("between the polls that bracket a change").isEmpty();
         assertThat(history.events()).extracting(TimelineEvent::earliest).containsExactly(at(1_000), at(0), at(0));
@@ -92,7 +92,7 @@ class HistoryTest {
         poll(1_000, 2, 1, LEADER, ObservedState.UNREACHABLE, DOWN);
         poll(2_000, 2, 1, LEADER, ObservedState.UNREACHABLE, DOWN);
 
-        assertThat(events()).containsExactlyInAnyOrder("m1: Not reachable from here", "m2: No response");
+        assertThat(events()).containsExactlyInAnyOrder("m1: Not reachable from here", "m2: Down");
         assertThat(roleAt(1, 1_500).map(LanePainter::fill)).contains(Ink.GRID);
         assertThat(LanePainter.fill(Role.UNRESPONSIVE)).isEqualTo(Ink.WARNING_FILL);
         assertThat(roleAt(2, 1_500).map(LanePainter::fill)).contains(Ink.DANGER_FILL);
@@ -134,7 +134,7 @@ class HistoryTest {
         poll(1_000, 2, 1, DOWN, LEADER, LEADERLESS);
         poll(2_000, 3, 1, DOWN, LEADER, FOLLOWER);
 
-        assertThat(events()).containsExactly("m1 elected leader, term 3", "m2: No leader", "m0: No response");
+        assertThat(events()).containsExactly("m1 elected leader, term 3", "m2: No leader", "m0: Down");
         assertThat(history.events().getFirst().earliest()).isEqualTo(at(0));
     }
 

@@ -51,13 +51,12 @@ final class AccountsPoll {
     }
 
     private Inputs inputs() {
-        AccountsVersion version = accounts.version();
-        isManual.set(version instanceof AccountsVersion.Unknown);
-        return new Inputs(version, cluster.statusProperty().get().needsLogin());
+        return new Inputs(accounts.version(), cluster.statusProperty().get().needsLogin());
     }
 
     private boolean isDue() {
         Inputs now = inputs();
+        isManual.set(now.version() instanceof AccountsVersion.Unknown);
         if (now.version() instanceof AccountsVersion.Unneeded) {
             return true;
         }

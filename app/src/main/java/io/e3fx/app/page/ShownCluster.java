@@ -10,6 +10,7 @@ import io.e3fx.app.session.WriteTimes;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
+import io.e3fx.client.Key;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
@@ -123,6 +124,12 @@ public interface ShownCluster {
     /** Whether there is a directory of this name, as far as the tree knows. */
     default boolean isDirectory(TreePath path) {
         return keys().isDirectory(path);
+    }
+
+    /** The path of a key's row, which is in the directory of its name if the tree knows of one. */
+    default TreePath rowOf(Key key) {
+        TreePath path = access().locate(key);
+        return access().revisions().isPresent() && isDirectory(path) ? path.asOwnKey() : path;
     }
 
     /** Whether the selection is one row of a directory's table that is a key, which the editor does not show. */

@@ -97,7 +97,7 @@ class V3ConnectionTest {
     }
 
     @Test
-    void watchReportsMassDeleteForDirectoryFirstAndIsLiveOnlyAfterAllEvents() throws Exception {
+    void watchIsLiveOnlyAfterAllEventsOfMassDelete() throws Exception {
         for (int i = 0; i < 6_000; i++) {
             cluster.put("/a/big/" + i, "");
         }
@@ -111,12 +111,12 @@ class V3ConnectionTest {
         cluster.deletePrefix("/a/big/");
         kit.clock().settle();
 
-        assertThat(next(WatchUpdate.Changed.class).event().node().path()).isEqualTo(TreePath.of("/a/big"));
+        assertThat(next(WatchUpdate.Changed.class).event().node().path()).isEqualTo(TreePath.of("/a/big/0"));
         assertThat(updates.remove()).isInstanceOf(WatchUpdate.CatchingUp.class);
         assertThat(updates.stream()
                         .takeWhile(WatchUpdate.Changed.class::isInstance)
                         .count())
-                .isEqualTo(6_001);
+                .isEqualTo(5_999);
         assertThat(next(WatchUpdate.Live.class).etcdIndex()).isEqualTo(cluster.revision());
     }
 

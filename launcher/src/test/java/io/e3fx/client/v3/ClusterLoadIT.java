@@ -297,54 +297,6 @@ class ClusterLoadIT {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void watchDoesNotRecountDirectoryAfterEveryDelete(Kind kind) throws Exception {
-        connect(kind);
-        List<String> keys = names(20, "/queue/jobs/%02d"::formatted);
-        put(keys);
-        list("/queue", new Children(false));
-        try (WatchStream watch = client.keys().follow(TreePath.of("/queue"), 0)) {
-            requests.set(0);
-            for (String key : keys) {
-                Writes.applied(writer, Write.delete(TreePath.of(key).key()));
-                assertThat(until(watch, key)).hasSize(1);
-            }
-            assertThat(watch.next().orElseThrow().node().path()).isEqualTo(TreePath.of("/queue/jobs"));
-            assertThat(requests).hasValueLessThanOrEqualTo(3);
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void watchChecksForEmptyDirectoriesInBatches(Kind kind) throws Exception {
-        connect(kind);
-        List<String> keys = names(100, "/locks/%02d/deep/owner"::formatted);
-        put(keys);
-        list("/", new Children(false));
-        list("/locks", new Children(false));
-        try (WatchStream watch = client.keys().follow(TreePath.ROOT, 0)) {
-            for (String key : keys) {
-                Writes.applied(writer, Write.delete(TreePath.of(key).key()));
-            }
-            long last = set("/zz-last");
-            requests.set(0);
-            List<Event> events = until(watch, "/zz-last");
-            while (events.size() < 202) {
-                events.add(watch.next().orElseThrow());
-            }
-            assertThat(events)
-                    .filteredOn(event -> event.node() instanceof DirectoryNode)
-                    .hasSize(101)
-                    .allMatch(event -> event.isDelete());
-            assertThat(events)
-                    .extracting(event -> event.node().modRevision())
-                    .isSorted()
-                    .endsWith(last);
-            assertThat(requests).hasValueLessThanOrEqualTo(20);
-        }
-    }
-
     private static void start(Kind kind, List<String> program, Path folder) throws Exception {
         List<String> urls = ClusterFixture.freePorts(2).stream()
                 .map(port -> "http://127.0.0.1:" + port)

@@ -21,7 +21,7 @@ final class ChangedDialog {
 
     static void show(Page page, WriteOutcome.Conflict conflict, Optional<Stored> wanted) {
         Texts texts = page.context().texts();
-        TreePath path = page.cluster().access().locate(conflict.key());
+        TreePath path = page.cluster().rowOf(conflict.key());
         Optional<Stored> current =
                 conflict.current().map(stored -> Markers.node(path, stored).stored());
         ComparisonView comparison = new ComparisonView(page.context().background(), texts);

@@ -365,8 +365,12 @@ final class EditTransitions {
     }
 
     private static boolean isNewer(KeyNode node, KeyRow base, Theirs theirs) {
-        long known = theirs instanceof Theirs.Changed changed ? changed.node().modRevision() : base.modRevision();
-        return node.modRevision() > known;
+        return node.modRevision() > newest(base, theirs);
+    }
+
+    /** The mod revision of the newest version that the editor has seen. */
+    private static long newest(KeyRow base, Theirs theirs) {
+        return theirs instanceof Theirs.Changed changed ? changed.node().modRevision() : base.modRevision();
     }
 
     private static EditState serverRemoved(EditState state, Input.ServerRemoved removed) {
@@ -375,9 +379,12 @@ final class EditTransitions {
         }
         return switch (state) {
             case Viewing viewing ->
-                removed.modRevision() > viewing.node().modRevision()
+                removed.modRevision() >= viewing.node().modRevision()
                         ? new Gone(removed.key(), removed.how(), removed.modRevision())
                         : state;
+            // A read can be ahead of the watch.
+            case Editing editing when removed.modRevision() < newest(editing.base(), editing.theirs()) -> state;
+            case Saving saving when removed.modRevision() < newest(saving.base(), saving.theirs()) -> state;
             case Editing editing ->
                 new Editing(
                         editing.base(),

@@ -5,17 +5,23 @@ import io.e3fx.app.keys.drafts.DraftLimits;
 import io.e3fx.app.keys.drafts.UnfinishedMerge;
 import io.e3fx.app.keys.editor.EditState.Input;
 import io.e3fx.app.keys.editor.EditState.Theirs.Removal;
+import io.e3fx.app.session.EventOrder;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.value.KeyCharsets;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.Retries;
 import io.e3fx.client.kv.KeyRange;
+import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyAccess.Lookup;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
+import io.e3fx.client.tree.Listing;
+import io.e3fx.client.tree.Markers;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.syntax.Format;
 import java.nio.charset.Charset;
@@ -28,7 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -44,7 +50,8 @@ public final class EditorViewModel {
     private final KeyAccess access;
     private final Background background;
     private final DraftSaver saver;
-    private final Function<TreePath, Optional<KeyNode>> knownDirectory;
+    private final Directories directories;
+    private final EventOrder<Event> order = new EventOrder<>(0, event -> event);
     private final ReadOnlyObjectWrapper<EditState> state = new ReadOnlyObjectWrapper<>(EditState.initial());
 
     /** The shown key, the drafts, and the values of the open keys. */
@@ -57,6 +64,7 @@ public final class EditorViewModel {
     private final ReadOnlyObjectWrapper<Set<TreePath>> open = new ReadOnlyObjectWrapper<>(Set.of());
     private KeySource source;
     private boolean isSavingBlocked;
+    private boolean isCheckingDirectory;
     private Runnable typingFinisher = () -> {};
     private Charset charset = StandardCharsets.UTF_8;
     private Function<TreePath, Optional<Format>> formats = _ -> Optional.empty();
@@ -71,6 +79,19 @@ public final class EditorViewModel {
     private final Set<TreePath> leftInvalid = new HashSet<>();
 
     private final KeyCharsets charsets = new KeyCharsets();
+
+    /** The tree, which decides whether a name is a directory. */
+    public interface Directories {
+        /** Looks up a directory without a request. */
+        Optional<KeyNode> known(TreePath path);
+
+        /** Whether the tree has listed the path, or has tried to. */
+        default boolean isRequested(TreePath path) {
+            return true;
+        }
+
+        default void load(TreePath path) {}
+    }
 
     /** Reviews and reports what the editor does. */
     public interface Listener {
@@ -95,21 +116,13 @@ public final class EditorViewModel {
         default void discarded(TreePath key, Runnable undo) {}
     }
 
-    /**
-     * Creates an editor with no selection.
-     *
-     * @param knownDirectory looks up an already loaded directory, without a request
-     */
-    public EditorViewModel(
-            KeyAccess access,
-            Background background,
-            InstantSource clock,
-            Function<TreePath, Optional<KeyNode>> knownDirectory) {
+    /** Creates an editor with no selection. */
+    public EditorViewModel(KeyAccess access, Background background, InstantSource clock, Directories directories) {
         this.access = access;
         this.source = new KeySource.Live(access);
         this.background = background;
         saver = new DraftSaver(this, access, background, clock);
-        this.knownDirectory = knownDirectory;
+        this.directories = directories;
         state.subscribe(_ -> publishDrafts());
     }
 
@@ -183,7 +196,7 @@ public final class EditorViewModel {
      * has a draft, or does not have the value that was edited.
      */
     public void moveDraft(TreePath from, TreePath to, Runnable then) {
-        request(to, () -> access.getAt(to), input -> {
+        request(to, () -> readLive(to), (input, _) -> {
             finishTyping();
             boolean isFree = edited(to).draft().isEmpty() && !hasDraftInOtherPage.test(to);
             if (isFree
@@ -320,6 +333,7 @@ public final class EditorViewModel {
         leaveShown();
         keys.values().removeIf(edited -> edited.draft().isEmpty());
         source = next;
+        order.skipTo(0);
         show(state.get().path());
     }
 
@@ -499,24 +513,31 @@ public final class EditorViewModel {
     public void accept(List<WatchUpdate> updates) {
         for (WatchUpdate update : updates) {
             switch (update) {
-                case WatchUpdate.Changed changed -> accept(changed.event());
-                case WatchUpdate.Reload _ -> reload();
+                case WatchUpdate.Changed(Event event) -> {
+                    var _ = order.add(event);
+                    List.copyOf(keys.keySet()).forEach(key -> apply(key, event));
+                }
+                case WatchUpdate.Reload(long revision) -> {
+                    order.skipTo(revision);
+                    reload();
+                }
                 case WatchUpdate.Narrowed narrowed -> reloadIfUnwatched(narrowed);
                 case WatchUpdate.CatchingUp _, WatchUpdate.Live _, WatchUpdate.Stale _ -> {}
             }
         }
-        if (!isPast()
-                && state.get() instanceof EditState.Gone gone
-                && updates.stream().anyMatch(update -> mayRefill(update, gone.key()))) {
-            reload();
-        }
     }
 
-    /** A directory that vanished during an outage gets no event of its own when it returns. */
-    private static boolean mayRefill(WatchUpdate update, TreePath directory) {
-        return update instanceof WatchUpdate.Changed(Event event)
-                && !event.isDelete()
-                && directory.range().contains(event.node().path().key());
+    /** Follows the tree if the shown name has become a directory, or has ceased to be one. */
+    public void followTree() {
+        showKnownDirectory();
+        if (!(state.get() instanceof EditState.Viewing(DirectoryNode shown, var _)) || isCheckingDirectory) {
+            return;
+        }
+        TreePath path = shown.path();
+        if (directories.known(path).isEmpty() && !directories.isRequested(path)) {
+            isCheckingDirectory = true;
+            readFromSource(path, Optional.of(Removal.DELETED), () -> isCheckingDirectory = false);
+        }
     }
 
     /** Reloads a directory, whose contents a narrowed watch does not cover, or a key that changes too fast for it. */
@@ -532,77 +553,119 @@ public final class EditorViewModel {
         }
     }
 
-    private void accept(Event event) {
+    private void apply(TreePath key, Event event) {
+        if (!concerns(event, key)) {
+            return;
+        }
         KeyNode node = event.storedNode();
-        for (TreePath key : List.copyOf(keys.keySet())) {
-            if (!concerns(event, key)) {
-                continue;
-            }
-            Removal how = event.isExpiry() ? Removal.EXPIRED : Removal.DELETED;
+        if (event.isDelete()) {
             handle(
                     key,
-                    event.isDelete()
-                            ? new Input.ServerRemoved(key, node.modRevision(), how)
-                            : new Input.ServerChanged(node.withPath(key)));
+                    new Input.ServerRemoved(
+                            key, event.revision(), event.isExpiry() ? Removal.EXPIRED : Removal.DELETED));
+        } else {
+            handle(key, new Input.ServerChanged(isFlat() ? Markers.node(key, node.stored()) : node.withPath(key)));
         }
     }
 
-    /**
-     * Whether the event affects the key. A draft of the key "/a" is not affected when the v3 directory "/a/" appears or
-     * disappears. The events of v3 directories are recognized by their missing {@code prevNode}, and by not being updates.
-     */
+    private boolean isFlat() {
+        return access.revisions().isPresent();
+    }
+
+    /** Whether the event affects what the editor has for the path. A v3 directory follows the tree instead. */
     private boolean concerns(Event event, TreePath key) {
         TreePath changed = event.node().path();
-        boolean isDraftOfName = draftKeys().contains(key) && key.bytes().equals(changed.bytes());
-        if (event.node() instanceof KeyRow) {
-            // After a gap in the watch, the event may place the key inside a directory that no longer exists.
-            boolean isShownKey = isShown(key) && state.get().shown().orElse(null) instanceof KeyRow;
-            return key.equals(changed)
-                    || isDraftOfName
-                    || (isShownKey && key.bytes().equals(changed.bytes()));
+        if (event.node() instanceof DirectoryNode && event.isDelete()) {
+            return key.isAtOrBelow(changed);
         }
-        if (isDraftOfName && event.prevNode().isEmpty() && !event.isUpdate()) {
+        if (!key.bytes().equals(changed.bytes())) {
             return false;
         }
-        return event.isDelete() ? key.isAtOrBelow(changed) : key.equals(changed);
+        boolean isDirectory = edited(key).state() instanceof EditState.Viewing(DirectoryNode _, var _);
+        return !isDirectory || key.isOwnKey() || !isFlat();
     }
 
     /**
      * Reads the key. A directory is taken from the tree if possible, because a request would fetch all its children.
      */
     private void read(TreePath key) {
+        directories
+                .known(key)
+                .ifPresentOrElse(
+                        directory -> handleShown(new Input.Read(directory)),
+                        () -> readFromSource(key, Optional.empty(), () -> {}));
+    }
+
+    /**
+     * Reads a key or directory from the displayed source.
+     *
+     * @param removal why it is missing, if it is
+     */
+    private void readFromSource(TreePath key, Optional<Removal> removal, Runnable ended) {
         KeySource from = source;
-        Consumer<Input> done = input -> {
-            if (!from.equals(source)) {
+        EventOrder<Event>.Read changes = order.beginSingle(key);
+        request(key, () -> from.keys().lookUp(key, Listing.NONE), (read, revision) -> {
+            changes.end();
+            ended.run();
+            // A gap in the watch, or another source, has started another read.
+            if (changes.hasGap()) {
                 return;
             }
+            Input input = read instanceof Input.NotFound && removal.isPresent()
+                    ? new Input.ServerRemoved(key, revision, removal.get())
+                    : read;
             if (isPast()) {
                 handleShown(input);
             } else {
-                handle(key, input);
+                handleRead(key, input, changes, revision);
             }
-        };
-        knownDirectory
-                .apply(key)
-                .ifPresentOrElse(
-                        directory -> done.accept(new Input.Read(directory)),
-                        () -> request(key, () -> from.keys().findInTree(key), done));
+            if (state.get() instanceof EditState.Viewing(DirectoryNode shown, var _)) {
+                directories.load(shown.path());
+            }
+        });
+    }
+
+    private void handleRead(TreePath key, Input input, EventOrder<Event>.Read changes, long revision) {
+        handle(key, input);
+        changes.after(revision).forEach(event -> apply(key, event));
+        if (changes.isBehind(revision)) {
+            background.mailbox().postAfter(EventOrder.RETRY_PAUSE, () -> {
+                if (isShown(key)) {
+                    reload();
+                }
+            });
+        }
     }
 
     /** Reads the live version of a key that has a draft, and then runs {@code then}, also after a failure. */
     void readUnderDraft(TreePath key, Runnable then) {
-        request(key, () -> access.getAt(key), input -> {
-            handle(key, input);
+        EventOrder<Event>.Read changes = order.beginSingle(key);
+        request(key, () -> readLive(key), (input, revision) -> {
+            changes.end();
+            if (changes.hasGap() && !(input instanceof Input.NotRead)) {
+                readUnderDraft(key, then);
+                return;
+            }
+            handleRead(key, input, changes, revision);
             then.run();
         });
     }
 
-    private void request(TreePath key, Retries.Call<Optional<KeyNode>> read, Consumer<Input> done) {
+    /** Reads the key even if a directory has its name. The revision of this read is not known. */
+    private Lookup readLive(TreePath key) throws EtcdException, InterruptedException {
+        return new Lookup(access.getAt(key), 0);
+    }
+
+    /** Passes on the result of a read, and its revision. */
+    private void request(TreePath key, Retries.Call<Lookup> read, BiConsumer<Input, Long> done) {
         var _ = background.request(
                 read,
-                current -> done.accept(
-                        current.isPresent() ? new Input.Read(current.get().withPath(key)) : new Input.NotFound(key)),
-                failure -> done.accept(new Input.NotRead(key, failure)));
+                found -> done.accept(
+                        found.node()
+                                .<Input>map(node -> new Input.Read(node.withPath(key)))
+                                .orElseGet(() -> new Input.NotFound(key)),
+                        found.revision()),
+                failure -> done.accept(new Input.NotRead(key, failure), 0L));
     }
 
     /**
@@ -648,14 +711,19 @@ public final class EditorViewModel {
     private void handleShown(Input input) {
         boolean wasLoading = state.get() instanceof EditState.Loading;
         setShown(edited -> edited.next(input));
-        if (state.get() instanceof EditState.Viewing(KeyRow node, var _)) {
-            // If the key became a directory while it was being edited, show that directory now.
-            knownDirectory
-                    .apply(node.path())
-                    .ifPresent(directory -> setShown(edited -> edited.withState(new EditState.Viewing(directory))));
-        }
+        showKnownDirectory();
         if (wasLoading && !(state.get() instanceof EditState.Loading)) {
             onLoaded.run();
+        }
+    }
+
+    /** A key without a draft gives way to a directory of its name. */
+    private void showKnownDirectory() {
+        EditState now = state.get();
+        if (now instanceof EditState.Viewing(KeyRow _, var _) || now instanceof EditState.Gone) {
+            now.path()
+                    .flatMap(directories::known)
+                    .ifPresent(directory -> setShown(edited -> edited.withState(new EditState.Viewing(directory))));
         }
     }
 }

@@ -263,9 +263,7 @@ public final class EventsViewModel {
     }
 
     private boolean add(Event event, Instant now) {
-        if (!ObservedEvent.isFromCluster(event)) {
-            return false;
-        }
+
         ObservedEvent seen = new ObservedEvent(event, Optional.of(now));
         all.add(seen);
         boolean isListed = listed.add(seen);

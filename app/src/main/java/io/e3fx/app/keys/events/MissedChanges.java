@@ -132,7 +132,7 @@ final class MissedChanges implements AutoCloseable {
         position = Math.max(position, event.revision());
         // A change from before the end of the gap shows that the watch replays it after all.
         gap = gap.filter(open -> event.revision() > open.end());
-        if (!tallies.isEmpty() && revisions.isPresent() && ObservedEvent.isFromCluster(event)) {
+        if (!tallies.isEmpty() && revisions.isPresent()) {
             count(event, tallies);
             gap.ifPresent(open -> count(event, open.after()));
         }

@@ -1,6 +1,5 @@
 package io.e3fx.app.keys.events;
 
-import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import java.time.Instant;
 import java.util.Optional;
@@ -25,15 +24,5 @@ public record ObservedEvent(Event event, Optional<Instant> seenAt) {
             return event.isExpiry() ? Kind.EXPIRED : Kind.DELETED;
         }
         return event.isUpdate() ? Kind.CHANGED : Kind.CREATED;
-    }
-
-    /**
-     * Whether the cluster sent the event, as opposed to the client synthesizing it. v3 has no directories, so the
-     * client synthesizes an event when a directory appears, disappears or is replaced by a key.
-     */
-    static boolean isFromCluster(Event event) {
-        return event.node() instanceof DirectoryNode
-                ? event.node().createRevision() > 0
-                : event.isDelete() || event.isUpdate() || event.node().createRevision() == event.revision();
     }
 }

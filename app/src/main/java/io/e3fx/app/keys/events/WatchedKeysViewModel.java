@@ -69,7 +69,6 @@ final class WatchedKeysViewModel implements AutoCloseable {
         boolean isAdded = false;
         for (WatchUpdate update : updates) {
             if (update instanceof WatchUpdate.Changed(Event event)
-                    && ObservedEvent.isFromCluster(event)
                     && watchedPath(event).isPresent()) {
                 isAdded |= events.add(new ObservedEvent(event, Optional.of(clock.instant())));
             }

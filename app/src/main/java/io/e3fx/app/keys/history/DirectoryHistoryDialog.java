@@ -180,7 +180,7 @@ final class DirectoryHistoryDialog extends PastDialog<PastKeys.Changes> {
     protected void send() {
         Event change = selected().orElseThrow();
         close();
-        showVersions.accept(page.cluster().access().locate(change.node().path().key()), change.revision());
+        showVersions.accept(page.cluster().rowOf(change.node().path().key()), change.revision());
     }
 
     private List<Event> visibleUpdates() {

@@ -13,7 +13,6 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.tree.Event;
-import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.List;
@@ -269,7 +268,7 @@ final class TimeTravelViewModel {
             if (update instanceof WatchUpdate.Reload || log.changes().size() > 2 * RevisionHistory.MAX_CHANGES) {
                 resetLog();
                 mark();
-            } else if (update instanceof WatchUpdate.Changed(Event event) && isWrite(event)) {
+            } else if (update instanceof WatchUpdate.Changed(Event event)) {
                 KeyChange change = KeyChange.of(event);
                 newest = Math.max(newest, change.revision());
                 if (log.append(change)) {
@@ -280,15 +279,6 @@ final class TimeTravelViewModel {
         if (revision != 0) {
             showMarks(marks);
         }
-    }
-
-    /**
-     * Whether the event is a real write. The client also synthesizes events to keep the tree current: for directories,
-     * and for a key such as {@code /a} when the directory {@code /a} disappears.
-     */
-    private static boolean isWrite(Event event) {
-        return event.node() instanceof KeyRow
-                && event.revision() == event.node().modRevision();
     }
 
     private void showMarks(Optional<ChangeMarks> next) {

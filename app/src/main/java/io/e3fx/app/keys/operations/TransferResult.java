@@ -56,7 +56,7 @@ final class TransferResult {
             typing.drop();
             return;
         }
-        TreePath result = isKey ? cluster.access().locate(target.key()) : target;
+        TreePath result = isKey ? cluster.rowOf(target.key()) : target;
         if (request.isDuplicate()) {
             keys.display(
                     request.isDestinationFullPath()

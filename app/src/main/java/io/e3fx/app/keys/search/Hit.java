@@ -48,7 +48,11 @@ public record Hit(
     }
 
     Hit asOwnKey() {
-        return new Hit(key.asOwnKey(), isDirectory, excerpt, match, expiration, lease, modRevision);
+        return at(key.asOwnKey());
+    }
+
+    Hit at(TreePath path) {
+        return new Hit(path, isDirectory, excerpt, match, expiration, lease, modRevision);
     }
 
     /**

@@ -57,7 +57,8 @@ final class NameCache {
 
     /** Records a change. Returns false if the cache must be discarded instead. */
     synchronized boolean accept(Event event) {
-        if (keys.revisions().isEmpty() && (event.isDelete() || event.prevNode().isEmpty())) {
+        boolean keepsNames = event.node() instanceof KeyRow && event.isUpdate();
+        if (keys.revisions().isEmpty() && !keepsNames) {
             // In v2, a create or delete invalidates the cache, because it can also create or remove any number of
             // directories.
             return false;

@@ -359,24 +359,19 @@ final class Search implements TreeSink {
             directories.remove(key);
             return true;
         }
-        if (!event.isDelete() || key.isOwnKey()) {
-            key.ancestors().forEach(this::noteDirectory);
-        }
-        TreePath listed = event.node() instanceof KeyRow && isDirectory(key) ? key.asOwnKey() : key;
         if (event.isDelete()) {
-            found.remove(listed);
-            // Deleting the last key of a v3 directory also removes the directory, possibly without an event. A matching
-            // parent directory with no hits left below it may therefore be gone. In that case, report the hits as
-            // stale.
-            return openDirectory.isEmpty()
-                    || key.ancestors().stream().filter(found::containsKey).allMatch(this::hasHitsBelow);
+            found.remove(key.asOwnKey());
+            found.computeIfPresent(key, (_, hit) -> hit.isDirectory() ? hit : null);
+            return true;
         }
+        key.ancestors().forEach(this::noteDirectory);
+        TreePath listed = event.node() instanceof KeyRow && isDirectory(key) ? key.asOwnKey() : key;
         if (!range.contains(key)) {
             return true;
         }
         if (addsHits && found.size() < MAX_HITS) {
             match(event.node().withPath(listed));
-            return query.glob().isEmpty() || matchParents(key);
+            return matchParents(key);
         }
         if (query.wantsValues()) {
             if (found.containsKey(listed)) {
@@ -432,9 +427,23 @@ final class Search implements TreeSink {
         return true;
     }
 
-    private boolean hasHitsBelow(TreePath parent) {
-        TreePath next = found.ceilingKey(TreePath.of(parent.prefix(), parent.separator()));
-        return next != null && next.isAtOrBelow(parent);
+    boolean listsDirectory(TreePath path) {
+        Hit hit = found.get(path);
+        return hit != null && hit.isDirectory();
+    }
+
+    /** Removes the hit of a v3 directory that has lost its last key. The key of its name gets its plain path. */
+    synchronized void noteEmptied(TreePath path) {
+        directories.remove(path);
+        found.computeIfPresent(path, (_, hit) -> hit.isDirectory() ? null : hit);
+        Hit own = found.remove(path.asOwnKey());
+        if (own != null) {
+            found.put(path, own.at(path));
+        }
+    }
+
+    int hitCount() {
+        return found.size();
     }
 
     /**

@@ -1,7 +1,9 @@
 package io.e3fx.app.keys.search;
 
 import io.e3fx.app.keys.search.Search.End;
+import io.e3fx.app.keys.tree.EmptiedDirectories;
 import io.e3fx.app.keys.tree.KeyTree;
+import io.e3fx.app.session.EventOrder;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
@@ -18,7 +20,6 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -93,11 +94,12 @@ final class SearchViewModel implements AutoCloseable {
     private final FxBatch<Boolean> progress;
     private final ReadOnlyObjectWrapper<Results> results =
             new ReadOnlyObjectWrapper<>(new Results(new State.None(), List.of(), 0, false, false));
-    /**
-     * Events that arrived during the running search. They are applied when it ends, because the search reads an earlier
-     * revision.
-     */
-    private final List<Event> pending = new ArrayList<>();
+    private final EventOrder<Event> order = new EventOrder<>(0, event -> event);
+    private final EmptiedDirectories<Event> emptied;
+    /** The changes during the running search. They are applied when it ends. */
+    private Optional<EventOrder<Event>.Read> running = Optional.empty();
+    /** The number of hits with which the search was cut off; 0 if it was not. */
+    private int cutOffHits;
 
     private Optional<NameCache> names = Optional.empty();
     private Optional<Search> search = Optional.empty();
@@ -138,6 +140,8 @@ final class SearchViewModel implements AutoCloseable {
         release = new Latest(background);
         lookup = new Latest(background);
         rematching = new Latest(background);
+        emptied = new EmptiedDirectories<>(
+                () -> source.get().keys(), background, order, this::listsDirectory, this::noteEmptied);
         leases = new LeaseCountdowns(ids -> source.get().keys().leaseTimes(ids), background, this::loadTtls);
         progress = FxBatch.throttled(background.mailbox(), _ -> update());
     }
@@ -186,7 +190,7 @@ final class SearchViewModel implements AutoCloseable {
 
     private static Optional<TreePath> find(KeyAccess keys, TreePath path) throws EtcdException, InterruptedException {
         if (keys.get(path.key()).isPresent()) {
-            return Optional.of(keys.locate(path.key()));
+            return Optional.of(keys.findPath(path.key()));
         }
         return keys.findInTree(path).map(KeyNode::path);
     }
@@ -244,6 +248,9 @@ final class SearchViewModel implements AutoCloseable {
         long maxKeys = trigger == Trigger.MORE ? Long.MAX_VALUE : Search.FIRST_KEYS;
         Duration debounce = prefix.isPresent() ? PATH_DEBOUNCE : SCAN_DEBOUNCE;
         search = Optional.of(next);
+        if (running.isEmpty()) {
+            running = Optional.of(order.begin(TreePath.ROOT));
+        }
         show(new State.Running());
         reads.request(
                 trigger == Trigger.TYPING ? debounce : Duration.ZERO,
@@ -254,6 +261,7 @@ final class SearchViewModel implements AutoCloseable {
                             && next.hits().isEmpty()) {
                         start(input, query, Optional.empty(), trigger);
                     } else {
+                        cutOffHits = end instanceof End.Full || end instanceof End.FirstPage ? next.hitCount() : 0;
                         show(new State.Ended(end));
                     }
                 },
@@ -335,6 +343,7 @@ final class SearchViewModel implements AutoCloseable {
     private void missedChanges() {
         if (!source.get().isPast()) {
             names = Optional.empty();
+            emptied.forgetCounts();
             isOutdated = search.isPresent();
         }
     }
@@ -344,11 +353,45 @@ final class SearchViewModel implements AutoCloseable {
             return;
         }
         names = names.filter(cache -> cache.accept(event));
-        if (pending.size() == MAX_PENDING_EVENTS) {
-            isOutdated = true;
-        } else if (search.isPresent()) {
-            pending.add(event);
+        if (event.isDelete()) {
+            emptied.countDelete(event.node().path());
         }
+        var _ = order.add(event);
+        if (running.filter(changes -> changes.size() >= MAX_PENDING_EVENTS).isPresent()) {
+            running.get().end();
+            isOutdated = true;
+        } else if (running.isEmpty()) {
+            apply(event);
+        }
+    }
+
+    private void apply(Event event) {
+        if (search.isEmpty()) {
+            return;
+        }
+        boolean addsHits = isCheapToMatch && progressState instanceof State.Ended(End.Done _);
+        isOutdated |= !search.get().apply(event, addsHits);
+        if (event.isDelete()) {
+            emptied.doubtParents(event.node().path());
+        }
+    }
+
+    private boolean listsDirectory(TreePath path) {
+        return running.isEmpty()
+                && search.filter(hits -> hits.listsDirectory(path)).isPresent();
+    }
+
+    private void noteEmptied(EmptiedDirectories.Emptied result, List<Event> later) {
+        result.ownKeys().keySet().forEach(search.orElseThrow()::noteEmptied);
+        later.forEach(this::apply);
+        update();
+    }
+
+    private List<Event> endRunning() {
+        running.ifPresent(EventOrder.Read::end);
+        List<Event> changes = running.map(read -> read.after(0)).orElse(List.of());
+        running = Optional.empty();
+        return changes;
     }
 
     /**
@@ -384,9 +427,13 @@ final class SearchViewModel implements AutoCloseable {
     private void show(State state) {
         progressState = state;
         if (!(state instanceof State.Running)) {
-            boolean addsHits = isCheapToMatch && state instanceof State.Ended(End.Done _);
-            pending.forEach(event -> isOutdated |= !search.orElseThrow().apply(event, addsHits));
-            pending.clear();
+            endRunning().forEach(this::apply);
+            // A search that was cut off continues once half of its hits are gone.
+            if (search.filter(hits -> hits.hitCount() * 2 < cutOffHits).isPresent()) {
+                repeat();
+                return;
+            }
+            emptied.check();
             search.ifPresent(this::rematch);
         }
         List<Hit> hits = search.map(Search::hits).orElse(List.of()).stream()
@@ -423,7 +470,11 @@ final class SearchViewModel implements AutoCloseable {
         rematching.cancel();
         isRematching = false;
         reads.cancel();
-        pending.clear();
+        var _ = endRunning();
+        // A check in flight is about the previous hits.
+        order.skipTo(0);
+        emptied.forgetCounts();
+        cutOffHits = 0;
         search = Optional.empty();
         repeat = () -> {};
         isOutdated = false;

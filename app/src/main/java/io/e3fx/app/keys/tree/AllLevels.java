@@ -5,6 +5,7 @@ import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyAccess.Lookup;
@@ -41,7 +42,7 @@ record AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix) {
                         EtcdError.of(EtcdException.Reason.PERMISSION_DENIED, 403, "permission denied"));
             }
         } catch (EtcdException failure) {
-            if (!failure.is(EtcdException.Reason.NOT_FOUND)) {
+            if (!failure.is(EtcdException.Reason.NOT_FOUND) && !failure.is(FailureCause.BELOW_KEY)) {
                 throw failure;
             }
         }
@@ -122,16 +123,17 @@ record AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix) {
     private Children applyV3(Children rows, KeyTree.Change change) {
         TreePath plain = change.key().asPlainPath();
         Optional<TreeEntry> present = findKey(rows, plain);
-        // The watch also reports each key of a directory that it reports.
-        if (change.entry().isDirectory() || isNewer(present, change)) {
+        if (isNewer(present, change)) {
             return rows;
         }
-        if (!change.isRemoval() && present.isPresent()) {
-            return rows.plus(at(present.get().key(), change.entry()));
+        // A marker stands for a directory, so it has no row.
+        boolean hasRow = !change.isRemoval() && !change.entry().isDirectory();
+        if (hasRow && present.isPresent()) {
+            return rows.plus(change.entry().at(present.get().key()));
         }
-        Children next = change.isRemoval()
-                ? rows.minus(plain).minus(plain.asOwnKey())
-                : rows.plus(at(pathOf(rows, plain), change.entry()));
+        Children next = hasRow
+                ? rows.plus(change.entry().at(pathOf(rows, plain)))
+                : rows.minus(plain).minus(plain.asOwnKey());
         for (TreePath above : plain.ancestors()) {
             next = relocate(next, above);
         }
@@ -145,7 +147,9 @@ record AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix) {
             return rows;
         }
         TreePath path = pathOf(rows, plain);
-        return path.equals(row.get().key()) ? rows : rows.minus(row.get().key()).plus(at(path, row.get()));
+        return path.equals(row.get().key())
+                ? rows
+                : rows.minus(row.get().key()).plus(row.get().at(path));
     }
 
     private TreePath pathOf(Children rows, TreePath plain) {
@@ -161,19 +165,6 @@ record AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix) {
 
     private static boolean isNewer(Optional<TreeEntry> row, KeyTree.Change change) {
         return row.isPresent() && row.get().modRevision() > change.revision();
-    }
-
-    private static TreeEntry at(TreePath path, TreeEntry row) {
-        return new TreeEntry(
-                path,
-                row.isDirectory(),
-                row.valuePreview(),
-                row.valueBytes(),
-                row.expiration(),
-                row.lease(),
-                row.modRevision(),
-                row.createRevision(),
-                row.timeLeft());
     }
 
     /** Passes on a page only when it has ended, because another member may send it again. */

@@ -1,19 +1,17 @@
 package io.e3fx.app.keys.tree;
 
+import io.e3fx.app.session.EventOrder;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyAccess.Lookup;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,18 +22,12 @@ import java.util.function.Supplier;
  */
 final class Descendants {
 
-    /** A removal may also remove a directory's contents, so a later put of the same path does not replace it. */
-    private record Changed(TreePath path, boolean isDirectory, boolean isRemoval) {}
-
     private final Supplier<KeyAccess> source;
-    private final Supplier<List<KeyTree.Change>> recentChanges;
+
     private final Function<EtcdException, String> failureMessages;
     private final Consumer<Children> onChanged;
     private final DirectoryLoads loads;
     private final Latest overdueReads;
-
-    /** The changes that the listing in flight may lack, oldest first. */
-    private final SequencedMap<Changed, KeyTree.Change> missed = new LinkedHashMap<>();
 
     private Optional<AllLevels> levels = Optional.empty();
     private Optional<KeyTree.Directory> listed = Optional.empty();
@@ -50,23 +42,23 @@ final class Descendants {
     /**
      * Creates an instance without a directory.
      *
-     * @param recentChanges the latest changes, without a gap; a lagging member's listing may lack them
      * @param onChanged gets the previous rows whenever the rows or their status have changed
      */
     Descendants(
             Supplier<KeyAccess> source,
-            Supplier<List<KeyTree.Change>> recentChanges,
+            EventOrder<KeyTree.Change> order,
             Background background,
             Function<EtcdException, String> failureMessages,
             Consumer<Children> onChanged) {
         this.source = source;
-        this.recentChanges = recentChanges;
+
         this.failureMessages = failureMessages;
         this.onChanged = onChanged;
         overdueReads = new Latest(background);
         loads = new DirectoryLoads(
                 (directory, listing) -> AllLevels.list(source.get(), directory, listing),
                 background,
+                order,
                 (_, rows) -> progressed(rows),
                 this::loaded,
                 this::notLoaded);
@@ -149,26 +141,28 @@ final class Descendants {
         isReloadDue = false;
         loads.cancelAll();
         overdueReads.cancel();
-        missed.clear();
         problem = Optional.empty();
-        levels.ifPresent(wanted -> {
-            recentChanges.get().stream()
-                    .filter(change -> wanted.isAffectedBy(change.key()))
-                    .forEach(this::remember);
-            loads.enqueueFirst(wanted.directory());
-        });
+        directory().ifPresent(loads::enqueueFirst);
     }
 
-    void accept(List<Event> events) {
-        levels.ifPresent(wanted -> apply(events.stream()
-                .filter(event -> wanted.isAffectedBy(event.node().path()))
-                .map(KeyTree.Change::of)
-                .toList()));
+    void accept(List<KeyTree.Change> changes) {
+        List<KeyTree.Change> own = affecting(changes);
+        if (!own.isEmpty()) {
+            listed.ifPresent(rows -> show(rows.children(), rows.isComplete(), own));
+        }
+    }
+
+    private List<KeyTree.Change> affecting(List<KeyTree.Change> changes) {
+        return levels.map(wanted -> changes.stream()
+                        .filter(change -> wanted.isAffectedBy(change.key()))
+                        .toList())
+                .orElse(List.of());
     }
 
     /** Removes the row of a key that has turned out to be e3w's marker of a directory. */
     void removeMarker(TreeEntry marker) {
-        rows().find(marker.key()).ifPresent(row -> apply(List.of(new KeyTree.Change(row, true, marker.modRevision()))));
+        rows().find(marker.key())
+                .ifPresent(row -> accept(List.of(new KeyTree.Change(row, true, marker.modRevision()))));
     }
 
     /** Reads the visible v2 rows that have outlived their TTL, because a refresh of a TTL has no event. */
@@ -193,7 +187,7 @@ final class Descendants {
             throws EtcdException, InterruptedException {
         List<KeyTree.Change> changes = new ArrayList<>();
         for (TreeEntry row : rows) {
-            Lookup found = access.list(row.key(), Listing.NONE);
+            Lookup found = access.lookUp(row.key(), Listing.NONE);
             changes.add(new KeyTree.Change(
                     found.node().map(TreeEntry::of).orElse(row), found.node().isEmpty(), found.revision()));
         }
@@ -202,30 +196,15 @@ final class Descendants {
 
     /** A row that the watch has removed during a read must not return. */
     private void applyToUnchanged(List<KeyTree.Change> changes) {
-        apply(changes.stream()
+        accept(changes.stream()
                 .filter(change -> rows().indexOf(change.key()) >= 0)
                 .toList());
     }
 
-    private void apply(List<KeyTree.Change> changes) {
-        if (changes.isEmpty()) {
-            return;
-        }
-        if (directory().flatMap(loads::progress).isPresent()) {
-            changes.forEach(this::remember);
-        }
-        listed.ifPresent(rows -> show(rows.children(), rows.isComplete(), changes));
-    }
-
-    private void remember(KeyTree.Change change) {
-        missed.putLast(
-                new Changed(change.key().asPlainPath(), change.entry().isDirectory(), change.isRemoval()), change);
-    }
-
-    private void progressed(Children firstRows) {
+    private void progressed(DirectoryLoads.FirstRows first) {
         boolean hasAllRows = listed.filter(KeyTree.Directory::isComplete).isPresent();
-        if (!hasAllRows && firstRows.size() > rows().size()) {
-            show(firstRows, false, missed.values());
+        if (!hasAllRows && first.children().size() > rows().size()) {
+            show(first.children(), false, affecting(first.later()));
         }
     }
 
@@ -234,9 +213,7 @@ final class Descendants {
             fail(new TreeRow.Nothing(directory, TreeRow.Reason.TOO_MANY));
             return;
         }
-        List<KeyTree.Change> changes = List.copyOf(missed.values());
-        missed.clear();
-        show(loaded.children(), true, changes);
+        show(loaded.children(), true, affecting(loaded.later()));
     }
 
     private void notLoaded(TreePath directory, EtcdException failure) {
@@ -247,7 +224,7 @@ final class Descendants {
         Children before = rows();
         problem = Optional.of(reason);
         listed = Optional.empty();
-        missed.clear();
+
         onChanged.accept(before);
     }
 

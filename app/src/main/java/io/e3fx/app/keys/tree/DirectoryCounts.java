@@ -10,6 +10,7 @@ import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,7 +101,10 @@ public final class DirectoryCounts {
     }
 
     void accept(Event event) {
-        if (event.isUpdate()) {
+        // In v2, a directory can replace a key.
+        boolean replacesKey =
+                event.node() instanceof DirectoryNode && event.prevNode().orElse(null) instanceof KeyRow;
+        if (event.isUpdate() && !replacesKey) {
             return;
         }
         watchedRevision = Math.max(watchedRevision, event.revision());

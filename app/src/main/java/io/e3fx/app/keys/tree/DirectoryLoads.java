@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.tree;
 
+import io.e3fx.app.session.EventOrder;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyAccess;
@@ -8,16 +9,11 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import javafx.util.Subscription;
@@ -48,12 +44,6 @@ public final class DirectoryLoads {
      */
     private static final int MANY_ROWS = 10_000;
 
-    /**
-     * Identifies which child of a listed directory is affected by a change. {@code isDirect} is true if the child
-     * itself changed, and false if a key below it did.
-     */
-    private record Affected(TreePath child, boolean isDirect) {}
-
     /** Reads a directory as {@link KeyAccess#list} does. */
     interface Reader {
         Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException;
@@ -65,12 +55,18 @@ public final class DirectoryLoads {
      * The result of reading a directory.
      *
      * @param children its entries, if it was found
+     * @param later the changes that it lacks, oldest first
+     * @param isBehind whether it may lack further changes, because its member lags
      */
-    record Loaded(Lookup lookup, Children children, boolean isTooMany) {}
+    record Loaded(Lookup lookup, Children children, boolean isTooMany, List<KeyTree.Change> later, boolean isBehind) {}
+
+    /** The rows that have arrived so far, and the changes that they may lack. */
+    record FirstRows(Children children, List<KeyTree.Change> later) {}
 
     private final Reader reader;
     private final Background background;
-    private final BiConsumer<TreePath, Children> progressed;
+    private final EventOrder<KeyTree.Change> order;
+    private final BiConsumer<TreePath, FirstRows> progressed;
     private final BiConsumer<TreePath, Loaded> done;
     private final BiConsumer<TreePath, EtcdException> failed;
     private final Map<TreePath, Progress> progress = new HashMap<>();
@@ -78,20 +74,16 @@ public final class DirectoryLoads {
     private final Map<TreePath, Collector> collectors = new HashMap<>();
     private final Deque<TreePath> waiting = new ArrayDeque<>();
 
-    /**
-     * The directories that were being read when the watch missed events. The results may lack those changes, so they
-     * must be discarded.
-     */
-    private final Set<TreePath> stale = new HashSet<>();
-
     DirectoryLoads(
             Reader reader,
             Background background,
-            BiConsumer<TreePath, Children> progressed,
+            EventOrder<KeyTree.Change> order,
+            BiConsumer<TreePath, FirstRows> progressed,
             BiConsumer<TreePath, Loaded> done,
             BiConsumer<TreePath, EtcdException> failed) {
         this.reader = reader;
         this.background = background;
+        this.order = order;
         this.progressed = progressed;
         this.done = done;
         this.failed = failed;
@@ -117,11 +109,6 @@ public final class DirectoryLoads {
         startWaiting();
     }
 
-    /** Marks the in-flight reads as stale, so that they are repeated when they finish. */
-    void markStale() {
-        stale.addAll(running.keySet());
-    }
-
     /**
      * Cancels and repeats the in-flight reads after the key source has changed. Reads from the old source could
      * otherwise run until their timeout.
@@ -132,8 +119,8 @@ public final class DirectoryLoads {
             waiting.addFirst(directory);
         });
         running.clear();
+        collectors.values().forEach(collector -> collector.changes.end());
         collectors.clear();
-        stale.clear();
         startWaiting();
     }
 
@@ -141,8 +128,7 @@ public final class DirectoryLoads {
     boolean cancel(TreePath directory) {
         boolean was = progress.remove(directory) != null;
         waiting.remove(directory);
-        stale.remove(directory);
-        collectors.remove(directory);
+        Optional.ofNullable(collectors.remove(directory)).ifPresent(collector -> collector.changes.end());
         Subscription task = running.remove(directory);
         if (task != null) {
             task.unsubscribe();
@@ -166,27 +152,6 @@ public final class DirectoryLoads {
         return progress.values().stream().anyMatch(read -> read.children() == 0);
     }
 
-    /**
-     * Saves a change for the directory listings in flight. They may have been read before the change, so it must be
-     * applied to them when they arrive. Only the latest change to each child of a directory is kept.
-     */
-    void retain(KeyTree.Change change) {
-        collectors.forEach((directory, collector) -> {
-            if (!change.key().equals(directory) && change.key().isAtOrBelow(directory)) {
-                TreePath child = change.key().ancestorDirectlyBelow(directory);
-                boolean isDirect = child.equals(change.key());
-                if (isDirect || !change.isRemoval()) {
-                    collector.retained.putLast(new Affected(child, isDirect), change);
-                }
-            }
-        });
-    }
-
-    /** Returns the changes saved by {@link #retain}, oldest first. Call only from the read's callbacks. */
-    Collection<KeyTree.Change> retained(TreePath directory) {
-        return Objects.requireNonNull(collectors.get(directory)).retained.values();
-    }
-
     private void startWaiting() {
         while (running.size() < MAX_IN_FLIGHT && !waiting.isEmpty()) {
             TreePath directory = waiting.removeFirst();
@@ -195,21 +160,23 @@ public final class DirectoryLoads {
             running.put(directory, Subscription.EMPTY);
             Subscription task = background.request(
                     collector::read,
-                    loaded -> finished(directory, () -> done.accept(directory, loaded)),
-                    failure -> finished(directory, () -> failed.accept(directory, failure)));
+                    lookup -> finished(collector, () -> done.accept(directory, collector.result(lookup))),
+                    failure -> finished(collector, () -> failed.accept(directory, failure)));
             running.computeIfPresent(directory, (_, _) -> task);
         }
     }
 
-    private void finished(TreePath directory, Runnable report) {
+    private void finished(Collector collector, Runnable report) {
+        TreePath directory = collector.directory;
         running.remove(directory);
-        if (stale.remove(directory)) {
+        collectors.remove(directory);
+        collector.changes.end();
+        if (collector.changes.hasGap()) {
             waiting.addFirst(directory);
         } else {
             progress.remove(directory);
             report.run();
         }
-        collectors.keySet().retainAll(running.keySet());
         startWaiting();
     }
 
@@ -217,21 +184,30 @@ public final class DirectoryLoads {
     private final class Collector implements Listing {
         private final TreePath directory;
 
-        /** The changes to replay onto this listing. Unlike the other fields, this map is confined to the FX thread. */
-        private final SequencedMap<Affected, KeyTree.Change> retained = new LinkedHashMap<>();
+        /** Unlike the other fields, this one is confined to the FX thread. */
+        private final EventOrder<KeyTree.Change>.Read changes;
 
         private int reported;
         private Children.Builder entries = new Children.Builder();
+        private Children all = Children.none();
         private boolean isTooMany;
         private long lastNanos = background.scheduler().nanoTime();
 
         Collector(TreePath directory) {
             this.directory = directory;
+            changes = order.begin(directory);
         }
 
-        Loaded read() throws EtcdException, InterruptedException {
-            Lookup result = reader.list(directory, this);
-            return new Loaded(result, entries.build(), isTooMany);
+        Lookup read() throws EtcdException, InterruptedException {
+            Lookup lookup = reader.list(directory, this);
+            all = entries.build();
+            return lookup;
+        }
+
+        /** Call it on the FX thread, once {@link #read} has returned. */
+        Loaded result(Lookup lookup) {
+            long revision = lookup.revision();
+            return new Loaded(lookup, all, isTooMany, changes.after(revision), changes.isBehind(revision));
         }
 
         @Override
@@ -268,7 +244,9 @@ public final class DirectoryLoads {
             background.mailbox().post(() -> {
                 if (equals(collectors.get(directory))) {
                     progress.put(directory, here);
-                    progressed.accept(directory, stale.contains(directory) ? Children.none() : rows);
+                    Children usable = changes.hasGap() ? Children.none() : rows;
+                    progressed.accept(
+                            directory, new FirstRows(usable, usable.isEmpty() ? List.of() : changes.sinceStart()));
                 }
             });
         }

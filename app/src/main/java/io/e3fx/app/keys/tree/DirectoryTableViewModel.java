@@ -519,7 +519,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
     }
 
     private boolean isRow(TreePath key) {
-        return hasAllLevels() ? key.isAtOrBelow(directory) : key.parent().equals(directory);
+        return hasAllLevels() ? key.isAtOrBelow(directory) : key.parent().equals(directory) || key.equals(directory);
     }
 
     /** A larger value is read and parsed in the background instead. */

@@ -1,18 +1,20 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.client.Bytes;
-import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.pcollections.PVector;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
-import org.pcollections.TreePVector;
 
 /**
  * The loaded directories, kept up to date by events. An unloaded directory is known only as an entry of its parent.
@@ -24,15 +26,9 @@ import org.pcollections.TreePVector;
 public final class KeyTree {
 
     /**
-     * The number of recent events that are retained. A listing from a lagging member may lack these changes, so they
-     * are replayed onto it.
-     */
-    static final int REMEMBERED_EVENTS = 1000;
-
-    /**
      * One loaded directory.
      *
-     * @param etcdIndex the index of the last change that it reflects
+     * @param etcdIndex the revision of its listing; only later changes are applied to it
      * @param children its known entries
      * @param isComplete false if only the first pages of its listing have arrived
      */
@@ -49,46 +45,60 @@ public final class KeyTree {
      * @param tree the new tree
      * @param directories the loaded directories whose children changed
      * @param keys the keys in them that were added or updated
-     * @param evicted the changes that are no longer retained for replay, oldest first
+     *
      */
-    record Step(KeyTree tree, Set<TreePath> directories, Set<TreePath> keys, List<Change> evicted) {}
+    record Step(KeyTree tree, Set<TreePath> directories, Set<TreePath> keys) {}
 
     /** The parts of an event that the tree uses. */
     record Change(TreeEntry entry, boolean isRemoval, long revision) {
-        static Change of(Event event) {
-            return new Change(TreeEntry.of(event.storedNode()), event.isDelete(), event.revision());
-        }
 
         TreePath key() {
             return entry.key();
-        }
-
-        /**
-         * Returns whether this change should replace the row, which normally requires a newer revision. However, one
-         * transaction can create both {@code a} and {@code a/b}, so a directory also replaces a key of the same
-         * revision.
-         */
-        boolean supersedes(TreeEntry row) {
-            boolean becomesDirectory = !isRemoval && entry.isDirectory() && !row.isDirectory();
-            return row.modRevision() < revision || (row.modRevision() == revision && becomesDirectory);
         }
     }
 
     private final TreePMap<TreePath, Directory> directories;
 
-    private final PVector<Change> recent;
     private final Optional<Bytes> hiddenPrefix;
 
-    private KeyTree(TreePMap<TreePath, Directory> directories, PVector<Change> recent, Optional<Bytes> hiddenPrefix) {
+    private KeyTree(TreePMap<TreePath, Directory> directories, Optional<Bytes> hiddenPrefix) {
         this.hiddenPrefix = hiddenPrefix;
         this.directories = directories;
-
-        this.recent = recent;
     }
 
     /** Returns an empty tree. Listings omit the names that begin with {@code hiddenPrefix}, if it is present. */
     public static KeyTree empty(Optional<Bytes> hiddenPrefix) {
-        return new KeyTree(TreePMap.empty(), TreePVector.empty(), hiddenPrefix);
+        return new KeyTree(TreePMap.empty(), hiddenPrefix);
+    }
+
+    Placement placement() {
+        return hiddenPrefix.isPresent() ? Placement.V2 : Placement.V3;
+    }
+
+    /** Whether the path's row is a directory. If its parent is not loaded, whether it is loaded itself. */
+    boolean isDirectory(TreePath path) {
+        if (path.isRoot() || listed(path.parent()).isEmpty()) {
+            return !path.isOwnKey() && listed(path).isPresent();
+        }
+        return hasDirectoryRow(path);
+    }
+
+    private boolean stillExists(TreePath directory) {
+        if (listed(directory.parent()).isPresent()) {
+            return hasDirectoryRow(directory);
+        }
+        return hasRowsBelow(directory);
+    }
+
+    /** Whether the directory has a row other than its own key. */
+    boolean hasRowsBelow(TreePath directory) {
+        return listed(directory)
+                .filter(rows -> !rows.children().minus(directory.asOwnKey()).isEmpty())
+                .isPresent();
+    }
+
+    private boolean hasDirectoryRow(TreePath path) {
+        return entry(path).filter(TreeEntry::isDirectory).isPresent();
     }
 
     /** Whether listings omit this key. */
@@ -151,191 +161,147 @@ public final class KeyTree {
     }
 
     /**
-     * Adds a directory's listing and replays newer events onto it.
+     * Adds a directory's listing.
      *
-     * @param evicted the events that left the replay buffer while the listing was being read; they are replayed too
+     * @param later the changes that may be newer than the listing, oldest first
      */
-    KeyTree loaded(TreePath key, Directory listing, Collection<Change> evicted) {
-        Draft draft = new Draft(directories);
+    KeyTree loaded(TreePath key, Directory listing, List<Change> later) {
+        Draft draft = new Draft(key::equals);
         Children children = listing.children();
         for (TreeEntry hidden : hidden(key)) {
             children = children.plus(hidden);
         }
         draft.put(key, listing.with(children));
-        evicted.forEach(change -> draft.apply(key, change));
-        for (Change change : recent) {
-            draft.apply(key, change);
-        }
+        later.forEach(draft::apply);
         draft.dropLost(key);
-        return draft.tree(recent);
+        return draft.finish().tree();
     }
 
     /**
-     * Updates one entry with the result of reading it individually. Does nothing if an event newer than the read has
-     * affected the entry.
+     * Sets rows that were read individually, unless their directory's listing is newer. A name that is no longer a directory
+     * is unloaded.
      *
-     * @param etcdIndex the index at which the entry was read
+     * @param rows what was found at each path
+     * @param later the changes after that revision, oldest first
      */
-    public KeyTree reread(TreeEntry entry, long etcdIndex) {
-        TreePath parent = entry.key().parent();
-        Directory directory = directories.get(parent);
-        if (directory == null || isSuperseded(entry.key(), etcdIndex)) {
-            return this;
-        }
-        Draft draft = new Draft(directories);
-        draft.put(parent, directory.with(directory.children().plus(entry)));
-        if (!entry.isDirectory()) {
-            draft.forget(entry.key());
-        }
-        return draft.tree(recent);
+    Step reread(Map<TreePath, Optional<TreeEntry>> rows, long revision, List<Change> later) {
+        Set<TreePath> parents = rows.keySet().stream().map(TreePath::parent).collect(Collectors.toSet());
+        Draft draft = new Draft(parents::contains);
+        rows.forEach((path, row) -> draft.set(path, row, revision));
+        later.forEach(draft::apply);
+        return draft.finish();
     }
 
-    /**
-     * Removes an entry because a read at the given index did not find it. Does nothing if a newer event has affected
-     * the entry.
-     */
-    public KeyTree missing(TreePath key, long etcdIndex) {
-        if (isSuperseded(key, etcdIndex)) {
-            return this;
-        }
-        Draft draft = new Draft(directories);
-        draft.forget(key);
-        Directory parent = draft.directories.get(key.parent());
-        if (parent != null && !key.isRoot()) {
-            draft.put(key.parent(), parent.with(parent.children().minus(key)));
-        }
-        return draft.tree(recent);
-    }
-
-    /** The changes that are retained for replay, oldest first. */
-    List<Change> recentChanges() {
-        return recent;
-    }
-
-    /** Discards the recent events, which are incomplete after a gap in the watch. */
-    public KeyTree afterGap() {
-        return new KeyTree(directories, TreePVector.empty(), hiddenPrefix);
-    }
-
-    /** Applies the events in order to the loaded directories, except those whose listing already includes the change. */
-    Step apply(List<Event> events) {
-        Draft draft = new Draft(directories);
-        PVector<Change> remembered = recent;
-        List<Change> evicted = new ArrayList<>();
-        Set<TreePath> touched = new HashSet<>();
-        Set<TreePath> keys = new HashSet<>();
-        for (Event event : events) {
-            Change change = Change.of(event);
-            remembered = remembered.plus(change);
-            if (remembered.size() > REMEMBERED_EVENTS) {
-                evicted.add(remembered.getFirst());
-                remembered = remembered.minus(0);
-            }
-            boolean isApplied = false;
-            for (TreePath above : change.key().ancestors()) {
-                if (draft.apply(above, change)) {
-                    touched.add(above);
-                    isApplied = true;
-                }
-            }
-            draft.dropStale(change);
-            if (isApplied && !change.isRemoval()) {
-                keys.add(change.key());
-            }
-        }
-        return new Step(draft.tree(remembered), touched, keys, evicted);
-    }
-
-    /** Whether an event after the given index affected the key or its descendants. */
-    private boolean isSuperseded(TreePath key, long etcdIndex) {
-        return recent.stream()
-                .anyMatch(change -> change.revision() > etcdIndex
-                        && (change.key().isAtOrBelow(key) || (change.isRemoval() && key.isAtOrBelow(change.key()))));
+    /** Applies the changes in order to the loaded directories, except those whose listing already includes the change. */
+    Step apply(List<Change> changes) {
+        Draft draft = new Draft(_ -> true);
+        changes.forEach(draft::apply);
+        return draft.finish();
     }
 
     /** A mutable working copy of the tree. Confined to one method call. */
     private final class Draft {
-        private TreePMap<TreePath, Directory> directories;
+        /** Selects the directories to which changes are applied. */
+        private final Predicate<TreePath> scope;
 
-        Draft(TreePMap<TreePath, Directory> directories) {
-            this.directories = directories;
+        private final Set<TreePath> touched = new HashSet<>();
+        private final Set<TreePath> keys = new HashSet<>();
+        /** The loaded directories that may no longer exist. */
+        private final Set<TreePath> removed = new HashSet<>();
+
+        private TreePMap<TreePath, Directory> next = directories;
+
+        Draft(Predicate<TreePath> scope) {
+            this.scope = scope;
         }
 
-        KeyTree tree(PVector<Change> recent) {
-            return new KeyTree(directories, recent, hiddenPrefix);
+        Step finish() {
+            KeyTree before = new KeyTree(next, hiddenPrefix);
+            removed.stream().filter(path -> !before.stillExists(path)).forEach(this::forget);
+            return new Step(touched.isEmpty() ? KeyTree.this : new KeyTree(next, hiddenPrefix), touched, keys);
         }
 
         void put(TreePath path, Directory directory) {
-            directories = directories.plus(path, directory);
+            next = next.plus(path, directory);
+            touched.add(path);
         }
 
-        /** Applies the change to a directory's children; returns false if it does not affect them. */
-        boolean apply(TreePath path, Change change) {
-            Directory directory = directories.get(path);
+        void set(TreePath path, Optional<TreeEntry> row, long revision) {
+            Directory parent = path.isRoot() ? null : next.get(path.parent());
+            if (parent != null
+                    && parent.etcdIndex() <= revision
+                    && !parent.children().find(path).equals(row)) {
+                Children children = parent.children();
+                put(path.parent(), parent.with(row.map(children::plus).orElseGet(() -> children.minus(path))));
+            }
+            if (row.filter(TreeEntry::isDirectory).isEmpty() && next.containsKey(path)) {
+                removed.add(path);
+            }
+        }
+
+        void apply(Change change) {
             TreePath key = change.key();
-            boolean isBelow = !key.equals(path) && key.isAtOrBelow(path);
-            if (directory == null || change.revision() < directory.etcdIndex() || !isBelow) {
-                return false;
-            }
-            TreePath child = key.ancestorDirectlyBelow(path);
-            boolean isDeeper = !child.equals(key);
-            Children children = directory.children();
-            Optional<TreeEntry> present = children.find(child);
-            boolean isNewer = present.map(change::supersedes).orElse(true);
-            boolean isAlreadyPresent = isDeeper && present.isPresent();
-            boolean isAlreadyRemoved = change.isRemoval() && (isDeeper || present.isEmpty());
-            if (isAlreadyPresent || isAlreadyRemoved || !isNewer) {
-                return false;
-            }
-            Children next;
-            if (change.isRemoval()) {
-                next = children.minus(child);
-            } else if (!isDeeper) {
-                next = children.plus(change.entry());
-            } else {
-                next = children.plus(TreeEntry.directory(child, change.revision()));
-            }
-            put(path, new Directory(change.revision(), next, directory.isComplete()));
-            return true;
-        }
-
-        /** Unloads a directory if a newer change deleted it or replaced it with a key. */
-        void dropStale(Change change) {
-            boolean directoryIsGone = change.isRemoval() || !change.entry().isDirectory();
-            Directory loaded = directories.get(change.key());
-            if (directoryIsGone && loaded != null && loaded.etcdIndex() < change.revision()) {
-                forget(change.key());
-            }
-        }
-
-        /** Unloads the subdirectories that are missing from the directory's new listing. */
-        void dropLost(TreePath key) {
-            Directory directory = directories.get(key);
-            if (directory == null || !directory.isComplete()) {
-                return;
-            }
-            for (TreePath path : List.copyOf(below(key))) {
-                boolean isChild = path.parent().equals(key);
-                boolean isKnown = isHidden(path)
-                        || directory
-                                .children()
-                                .find(path)
-                                .filter(TreeEntry::isDirectory)
-                                .isPresent();
-                if (isChild && !isKnown) {
-                    forget(path);
+            key.ancestors().forEach(above -> place(above, change));
+            if (change.isRemoval() && change.entry().isDirectory()) {
+                Stream.concat(Stream.of(key), below(key).stream()).forEach(path -> empty(path, change.revision()));
+            } else if (next.containsKey(key)) {
+                place(key, change);
+                // The key may have been the directory's marker.
+                if (next.containsKey(key.parent())) {
+                    removed.add(key);
                 }
             }
         }
 
+        private void place(TreePath path, Change change) {
+            Directory directory = olderThan(change.revision(), path);
+            if (directory == null) {
+                return;
+            }
+            Children rows = placement().apply(path, directory.children(), change);
+            if (!rows.equals(directory.children())) {
+                put(path, directory.with(rows));
+                if (!change.isRemoval()) {
+                    keys.add(
+                            path.equals(change.key())
+                                    ? path.asOwnKey()
+                                    : change.key().ancestorDirectlyBelow(path));
+                }
+            }
+        }
+
+        /** v2 deletes a directory and its contents in one event. A later change may create it again. */
+        private void empty(TreePath path, long revision) {
+            Directory directory = olderThan(revision, path);
+            if (directory != null) {
+                put(path, directory.with(Children.none()));
+                removed.add(path);
+            }
+        }
+
+        private @Nullable Directory olderThan(long revision, TreePath path) {
+            Directory directory = next.get(path);
+            return directory != null && directory.etcdIndex() < revision && scope.test(path) ? directory : null;
+        }
+
+        /** Unloads the subdirectories that are missing from the directory's new listing. */
+        void dropLost(TreePath key) {
+            if (Objects.requireNonNull(next.get(key)).isComplete()) {
+                below(key).stream()
+                        .filter(path -> path.parent().equals(key) && !isHidden(path))
+                        .forEach(removed::add);
+            }
+        }
+
         /** Unloads the directory and its descendants. */
-        void forget(TreePath key) {
-            directories = directories.minusAll(below(key)).minus(key);
+        private void forget(TreePath key) {
+            next = next.minusAll(below(key)).minus(key);
+            touched.add(key);
         }
 
         /** The loaded directories below this one. */
         private Set<TreePath> below(TreePath key) {
-            return directories.tailMap(TreePath.of(key.prefix(), key.separator()), true).keySet().stream()
+            return next.tailMap(TreePath.of(key.prefix(), key.separator()), true).keySet().stream()
                     .takeWhile(path -> path.bytes().startsWith(key.prefix()))
                     .filter(path -> !path.equals(key))
                     .collect(Collectors.toSet());

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.tree;
 
+import io.e3fx.app.session.EventOrder;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.Bytes;
@@ -7,7 +8,6 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyAccess.Lookup;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -47,11 +48,15 @@ public final class KeyTreeViewModel {
     /** An only child with more keys stays closed, because its listing could be long and the user has not asked for it. */
     private static final int MAX_UNASKED_KEYS = 1000;
 
+    /** How many changes are kept for the listings of a lagging v2 member. */
+    static final int REMEMBERED_CHANGES = 1000;
+
     private final TreePath top;
     private final ReadOnlyObjectWrapper<TreePath> viewTop;
 
     private final AtomicReference<KeyAccess> source;
     private final DirectoryCounts counts;
+    private final EventOrder<KeyTree.Change> order;
     private final TreeLoader loader;
     private final RowPreviews previews;
     private final RowPoll poll;
@@ -98,12 +103,8 @@ public final class KeyTreeViewModel {
         viewTop = new ReadOnlyObjectWrapper<>(top);
 
         source = new AtomicReference<>(access);
-        descendants = new Descendants(
-                source::get,
-                () -> currentTree().recentChanges(),
-                background,
-                failureMessages,
-                this::descendantsChanged);
+        order = new EventOrder<>(REMEMBERED_CHANGES, tree.get().placement()::change);
+        descendants = new Descendants(source::get, order, background, failureMessages, this::descendantsChanged);
         selection = new TreeSelection(
                 viewTop::get, access.revisions().isPresent(), tree::get, descendants, lines::get, () -> isCovered);
         tree.subscribe(selection::treeChanged);
@@ -114,6 +115,7 @@ public final class KeyTreeViewModel {
                 tree,
                 source::get,
                 background,
+                order,
                 failureMessages,
                 this::listed,
                 directories -> changed(directories, Set.of()));
@@ -123,14 +125,16 @@ public final class KeyTreeViewModel {
                 load -> background.mailbox().postAfter(PREVIEW_PAUSE, load),
                 this::markerFound);
 
-        poll = new RowPoll(tree, source::get, background, loader);
+        poll = new RowPoll(tree::get, order, source::get, background, loader);
         counts = new DirectoryCounts(top, source::get, background, this::currentTree, previews, loader::lacksFirstRows);
     }
 
     private void markerFound(TreeEntry marker) {
         descendants.removeMarker(marker);
-        if (!marker.key().isOwnKey()) {
-            loader.reread(marker.key(), new Lookup(Optional.of(marker.asDirectory()), marker.modRevision()));
+        if (tree.get().entry(marker.key()).filter(row -> !row.isDirectory()).isPresent()
+                && !marker.key().isOwnKey()) {
+            // The preview is that of the row's current version, however old the marker is.
+            loader.reread(Map.of(marker.key(), Optional.of(marker)), Long.MAX_VALUE, List.of());
         }
     }
 
@@ -236,9 +240,11 @@ public final class KeyTreeViewModel {
 
     /** The directory at this path; absent if it does not exist or is not known yet. */
     public Optional<KeyNode> knownDirectory(TreePath path) {
-        Optional<TreeEntry> entry =
-                path.equals(top) ? tree.get().listed(path).map(_ -> TreeEntry.directory(path, 0)) : entry(path);
-        return entry.filter(TreeEntry::isDirectory).map(TreeEntry::asDirectory);
+        if (!tree.get().isDirectory(path)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                tree.get().entry(path).orElse(TreeEntry.directory(path, 0)).asDirectory());
     }
 
     private Optional<TreeEntry> entry(TreePath path) {
@@ -400,7 +406,8 @@ public final class KeyTreeViewModel {
     /** Switches to another source of keys and reloads everything. */
     public void readFrom(KeyAccess keys) {
         source.set(keys);
-        loader.markOutdated(/* isNewSource= */ true);
+        order.skipTo(0);
+        loader.restart();
         reloadAll();
     }
 
@@ -410,6 +417,7 @@ public final class KeyTreeViewModel {
         isNarrowed = false;
         Set<TreePath> forgotten = tree.get().loadedDirectories();
         source.set(keys);
+        order.skipTo(0);
         loader.clear();
         counts.clear();
         descendants.clear();
@@ -461,7 +469,7 @@ public final class KeyTreeViewModel {
         }
     }
 
-    /** Returns the tree for uses that rely on all of its listings and recent changes, which a narrowed watch does not maintain. */
+    /** Returns the tree for uses that rely on all of its listings, which a narrowed watch does not maintain. */
     private KeyTree currentTree() {
         return isNarrowed ? KeyTree.empty(Optional.empty()) : tree.get();
     }
@@ -472,9 +480,10 @@ public final class KeyTreeViewModel {
         for (WatchUpdate update : updates) {
             switch (update) {
                 case WatchUpdate.Changed changed -> events.add(changed.event());
-                case WatchUpdate.Reload _ -> {
+                case WatchUpdate.Reload reload -> {
                     events.clear();
-                    loader.markOutdated(/* isNewSource= */ false);
+                    order.skipTo(reload.etcdIndex());
+                    loader.markOutdated();
                     reloadAll();
                 }
                 case WatchUpdate.Live _ -> {
@@ -483,6 +492,7 @@ public final class KeyTreeViewModel {
                 }
                 case WatchUpdate.Narrowed narrowed -> {
                     isNarrowed = true;
+                    order.forgetRecent();
                     outdateCounts(narrowed.etcdIndex());
                     refreshVisible();
                 }
@@ -490,19 +500,28 @@ public final class KeyTreeViewModel {
             }
         }
         if (!events.isEmpty()) {
-            events.forEach(counts::accept);
-            valueListeners.forEach(listener -> listener.events().accept(events));
-            KeyTree.Step step = loader.apply(events);
-            descendants.accept(events);
-            step.directories().forEach(this::closeGone);
-            changed(step.directories(), step.keys());
-            loader.loadUnlessStopped(top);
-            if (events.stream()
-                    .anyMatch(
-                            event -> !event.isDelete() && isInView(event.node().path()))) {
-                loader.loadUnlessStopped(viewTop.get());
-            }
+            apply(events);
         }
+    }
+
+    private void apply(List<Event> events) {
+        List<KeyTree.Change> changes = events.stream().map(order::add).toList();
+        events.forEach(counts::accept);
+        valueListeners.forEach(listener -> listener.events().accept(events));
+        KeyTree.Step step = loader.apply(changes);
+        descendants.accept(changes);
+        changed(step.directories(), step.keys());
+        // These have no row that could report that they have appeared.
+        Stream.concat(Stream.of(top, viewTop.get()), shownProperty().get().stream())
+                .filter(path ->
+                        path.equals(top) || tree.get().listed(path.parent()).isEmpty())
+                .filter(path -> changes.stream().anyMatch(change -> fills(change, path)))
+                .forEach(loader::loadUnlessStopped);
+    }
+
+    private boolean fills(KeyTree.Change change, TreePath directory) {
+        boolean isBelow = !change.key().equals(directory) || directory.equals(top);
+        return !change.isRemoval() && isBelow && change.key().isAtOrBelow(directory);
     }
 
     /**
@@ -510,20 +529,20 @@ public final class KeyTreeViewModel {
      * be called before the watch has delivered the events of earlier changes.
      */
     public void acceptSilent(Event event) {
-        TreeEntry entry = TreeEntry.of(event.storedNode());
+        KeyTree.Change change = tree.get().placement().change(event);
+        TreePath key = change.key();
         previews.noteTtl(event.node());
         counts.accept(event);
-        descendants.accept(List.of(event));
-        if (event.isDelete()) {
-            tree.set(tree.get().missing(entry.key(), entry.modRevision()));
-        } else {
-            tree.set(tree.get().reread(entry, event.revision()));
-            if (tree.get().isHidden(entry.key())) {
-                loader.rereads().track(entry.key());
-            }
+        // The response to the write is a read of the key, which later events may have overtaken.
+        EventOrder<KeyTree.Change>.Read written = order.begin(key);
+        written.end();
+        List<KeyTree.Change> later = written.after(event.revision());
+        descendants.accept(Stream.concat(Stream.of(change), later.stream()).toList());
+        loader.reread(Map.of(key, Optional.of(change.entry()).filter(_ -> !event.isDelete())), event.revision(), later);
+        if (!event.isDelete() && tree.get().isHidden(key)) {
+            loader.rereads().track(key);
         }
-        closeGone(entry.key().parent());
-        changed(Set.of(entry.key().parent()), Set.of(entry.key()));
+        changed(Set.of(key.parent()), Set.of(key));
     }
 
     /** Has the visible directories counted again, as if a key had been created in each of them. */
@@ -549,14 +568,23 @@ public final class KeyTreeViewModel {
     }
 
     private void listed(TreePath directory) {
-        closeGone(directory);
-        Stream.concat(expanded.expandedChildren(directory).stream(), shownProperty().get().stream())
-                .filter(child -> child.parent().equals(directory) && isDirectory(child))
-                .forEach(loader::loadUnlessStopped);
+        followRows(directory);
         descend(directory);
     }
 
+    /** Collapses the subdirectories that have vanished, and loads those that are expanded or shown. */
+    private void followRows(TreePath directory) {
+        if (tree.get().listed(directory).isEmpty()) {
+            return;
+        }
+        closeGone(directory);
+        Stream.concat(expanded.expandedChildren(directory).stream(), shownProperty().get().stream())
+                .filter(child -> child.parent().equals(directory) && tree.get().isDirectory(child))
+                .forEach(loader::loadUnlessStopped);
+    }
+
     private void changed(Set<TreePath> directories, Set<TreePath> keys) {
+        List.copyOf(directories).forEach(this::followRows);
         loader.updateFreshness();
         showLines();
         counts.update();

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.tree;
 
+import io.e3fx.app.session.EventOrder;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyAccess.Lookup;
@@ -13,7 +14,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -54,10 +54,16 @@ final class Rereads {
      */
     static final Duration OVERDUE_INTERVAL = Duration.ofSeconds(15);
 
+    interface Receiver {
+        /** Receives what was found at a path, and the changes that have followed. */
+        void accept(TreePath path, Lookup found, List<KeyTree.Change> later);
+    }
+
     private final Supplier<KeyAccess> access;
     private final Background background;
     private final Supplier<KeyTree> tree;
-    private final BiConsumer<TreePath, Lookup> done;
+    private final EventOrder<KeyTree.Change> order;
+    private final Receiver done;
     private final Consumer<TreePath> readDirectory;
     private final Set<TreePath> hidden = new LinkedHashSet<>();
     private final Set<TreePath> running = new HashSet<>();
@@ -74,11 +80,13 @@ final class Rereads {
             Supplier<KeyAccess> access,
             Background background,
             Supplier<KeyTree> tree,
-            BiConsumer<TreePath, Lookup> done,
+            EventOrder<KeyTree.Change> order,
+            Receiver done,
             Consumer<TreePath> readDirectory) {
         this.access = access;
         this.background = background;
         this.tree = tree;
+        this.order = order;
         this.done = done;
         this.readDirectory = readDirectory;
     }
@@ -160,18 +168,24 @@ final class Rereads {
         if (!running.add(key)) {
             return;
         }
-        var _ = background.request(
-                () -> access.get().list(key, Listing.NONE),
-                result -> {
+        EventOrder<KeyTree.Change>.Read changes = order.begin(key);
+        background.poll(
+                () -> access.get().lookUp(key, Listing.NONE),
+                () -> {
                     running.remove(key);
+                    changes.end();
+                },
+                result -> {
                     if (result.node().isEmpty()) {
                         hidden.remove(key);
                     }
                     if (isRenewed(key, result)) {
                         nextTimes.remove(key);
                     }
-                    done.accept(key, result);
+                    if (!changes.hasGap() && !changes.isBehind(result.revision())) {
+                        done.accept(key, result, changes.after(result.revision()));
+                    }
                 },
-                _ -> running.remove(key));
+                _ -> {});
     }
 }

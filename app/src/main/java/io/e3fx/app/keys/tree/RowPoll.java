@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.tree;
 
+import io.e3fx.app.session.EventOrder;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.Bytes;
@@ -15,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import javafx.beans.property.ObjectProperty;
 
 /**
  * Refreshes the visible rows of v3 directories. It reads only the names around those rows, so the cost does not depend
@@ -32,15 +33,22 @@ final class RowPoll {
     /** If more rows than this have changed, the directory is reloaded, which is faster than updating each. */
     private static final int MAX_CHANGED_ROWS = 2_000;
 
-    private final ObjectProperty<KeyTree> tree;
+    private final Supplier<KeyTree> tree;
+    private final EventOrder<KeyTree.Change> order;
     private final Supplier<KeyAccess> source;
     private final TreeLoader loader;
     private final Latest reading;
-    private boolean isReading;
+    private Optional<EventOrder<KeyTree.Change>.Read> inFlight = Optional.empty();
     private Runnable next = () -> {};
 
-    RowPoll(ObjectProperty<KeyTree> tree, Supplier<KeyAccess> source, Background background, TreeLoader loader) {
+    RowPoll(
+            Supplier<KeyTree> tree,
+            EventOrder<KeyTree.Change> order,
+            Supplier<KeyAccess> source,
+            Background background,
+            TreeLoader loader) {
         this.tree = tree;
+        this.order = order;
         this.source = source;
         this.loader = loader;
         reading = new Latest(background);
@@ -48,7 +56,7 @@ final class RowPoll {
 
     /** Refreshes these rows and the first rows of these directories, after the poll that is in flight. */
     void start(List<TreePath> directories, List<TreeEntry> rows) {
-        if (isReading) {
+        if (inFlight.isPresent()) {
             next = () -> start(directories, rows);
             return;
         }
@@ -59,22 +67,24 @@ final class RowPoll {
                 .add(row.key().bytes()));
         starts.keySet().removeIf(directory -> tree.get().directory(directory).isEmpty());
         KeyAccess keys = source.get();
-        isReading = true;
+        EventOrder<KeyTree.Change>.Read changes = order.begin(TreePath.ROOT);
+        inFlight = Optional.of(changes);
         next = () -> {};
         reading.request(
                 () -> read(keys, starts),
-                windows -> finished(() -> windows.forEach(this::apply)),
+                windows -> finished(() -> windows.forEach(window -> apply(window, changes.after(window.revision)))),
                 _ -> finished(() -> starts.keySet().forEach(directory -> loader.polled(directory, false))));
     }
 
     void cancel() {
         reading.cancel();
-        isReading = false;
+        inFlight.ifPresent(EventOrder.Read::end);
+        inFlight = Optional.empty();
     }
 
     private void finished(Runnable update) {
         update.run();
-        isReading = false;
+        cancel();
         next.run();
     }
 
@@ -95,11 +105,11 @@ final class RowPoll {
         return windows;
     }
 
-    private void apply(Window window) {
-        tree.get().directory(window.directory).ifPresent(loaded -> apply(window, loaded.children()));
+    private void apply(Window window, List<KeyTree.Change> later) {
+        tree.get().directory(window.directory).ifPresent(loaded -> apply(window, loaded.children(), later));
     }
 
-    private void apply(Window window, Children shown) {
+    private void apply(Window window, Children shown, List<KeyTree.Change> later) {
         List<TreePath> gone = new ArrayList<>();
         shown.forEachWhile(
                 TreePath.of(window.first, window.directory.separator()),
@@ -118,14 +128,10 @@ final class RowPoll {
             loader.reload(window.directory);
             return;
         }
-        KeyTree updated = tree.get();
-        for (TreePath key : gone) {
-            updated = updated.missing(key, window.revision);
-        }
-        for (TreeEntry row : changed) {
-            updated = updated.reread(row, window.revision);
-        }
-        tree.set(updated);
+        Map<TreePath, Optional<TreeEntry>> rows = new HashMap<>();
+        gone.forEach(key -> rows.put(key, Optional.empty()));
+        changed.forEach(row -> rows.put(row.key(), Optional.of(row)));
+        loader.reread(rows, window.revision, later);
         loader.polled(window.directory, true);
     }
 

@@ -69,6 +69,11 @@ public record TreeEntry(
         return valueBytes == UNKNOWN_SIZE;
     }
 
+    TreeEntry at(TreePath path) {
+        return new TreeEntry(
+                path, isDirectory, valuePreview, valueBytes, expiration, lease, modRevision, createRevision, timeLeft);
+    }
+
     TreeEntry withSize(int bytes) {
         return new TreeEntry(
                 key, isDirectory, valuePreview, bytes, expiration, lease, modRevision, createRevision, timeLeft);

@@ -1,11 +1,12 @@
 package io.e3fx.app.keys.tree;
 
+import io.e3fx.app.session.EventOrder;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.DirectoryNode;
-import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyAccess.Lookup;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +33,8 @@ public final class TreeLoader {
     private final Consumer<Set<TreePath>> onChanged;
     private final DirectoryLoads loads;
     private final Rereads rereads;
+    private final EmptiedDirectories<KeyTree.Change> emptied;
+    private final Background background;
     /** The placeholder row of each directory whose load failed, was cancelled or found too many children. */
     private final Map<TreePath, TreeRow> placeholders = new HashMap<>();
     /** The directories that must be reloaded because the watch may have missed events. */
@@ -45,23 +48,27 @@ public final class TreeLoader {
             ObjectProperty<KeyTree> tree,
             Supplier<KeyAccess> source,
             Background background,
+            EventOrder<KeyTree.Change> order,
             Function<EtcdException, String> failureMessages,
             Consumer<TreePath> onListed,
             Consumer<Set<TreePath>> onChanged) {
         this.top = top;
+        this.background = background;
         this.viewTop = viewTop;
         this.tree = tree;
         this.failureMessages = failureMessages;
         this.onListed = onListed;
         this.onChanged = onChanged;
         loads = new DirectoryLoads(
-                (directory, listing) -> source.get().list(directory, listing),
+                (directory, listing) -> source.get().lookUp(directory, listing),
                 background,
+                order,
                 this::progressed,
                 this::loaded,
                 this::notLoaded);
         rereads = new Rereads(
-                source, background, tree::get, this::reread, directory -> loads.enqueueLast(Set.of(directory)));
+                source, background, tree::get, order, this::found, directory -> loads.enqueueLast(Set.of(directory)));
+        emptied = new EmptiedDirectories<>(source, background, order, this::mayVanish, this::emptied);
     }
 
     Rereads rereads() {
@@ -143,20 +150,16 @@ public final class TreeLoader {
         onChanged.accept(directories);
     }
 
-    /**
-     * Marks all loaded directories as outdated. Directory reads that are in flight are repeated.
-     *
-     * @param isNewSource true if the key source has changed, so that those reads must restart at once; false to let
-     *     them finish first
-     */
-    void markOutdated(boolean isNewSource) {
-        if (isNewSource) {
-            loads.restart();
-        } else {
-            loads.markStale();
-        }
-        tree.set(tree.get().afterGap());
+    /** Marks all loaded directories as outdated, because the watch has skipped changes. */
+    void markOutdated() {
+        emptied.forgetCounts();
         outdated.addAll(tree.get().loadedDirectories());
+    }
+
+    /** Restarts the reads in flight, because the key source has changed. */
+    void restart() {
+        loads.restart();
+        markOutdated();
     }
 
     /** Records the outcome of polling a directory's visible rows. */
@@ -177,18 +180,58 @@ public final class TreeLoader {
     void clear() {
         loads.cancelAll();
         placeholders.clear();
+        emptied.forgetCounts();
         tree.set(KeyTree.empty(Optional.empty()));
     }
 
-    /**
-     * Applies watch events to the tree. A listing that is still loading needs these events replayed when it arrives.
-     * The tree keeps only recent events for that, so this method saves the older ones that the tree evicts.
-     */
-    KeyTree.Step apply(List<Event> events) {
-        KeyTree.Step step = tree.get().apply(events);
-        step.evicted().forEach(loads::retain);
+    /** Applies the changes that the watch has reported. */
+    KeyTree.Step apply(List<KeyTree.Change> changes) {
+        KeyTree.Step step = tree.get().apply(changes);
         tree.set(step.tree());
+        changes.stream().filter(KeyTree.Change::isRemoval).forEach(change -> emptied.countDelete(change.key()));
+        checkEmptied(changes);
         return step;
+    }
+
+    /** Has the v3 directories checked that may have vanished with these changes. */
+    private void checkEmptied(List<KeyTree.Change> changes) {
+        if (tree.get().placement() == Placement.V2) {
+            return;
+        }
+        for (KeyTree.Change change : changes) {
+            if (change.isRemoval()) {
+                emptied.doubtParents(change.key());
+            }
+            if (mayBeOnlyMarker(change.key())) {
+                emptied.doubt(change.key());
+            }
+        }
+        emptied.check();
+    }
+
+    /** Whether a loaded directory has no keys below it, and no row that says whether it has a marker. */
+    private boolean mayBeOnlyMarker(TreePath path) {
+        KeyTree now = tree.get();
+        return now.listed(path).isPresent() && now.listed(path.parent()).isEmpty() && !now.hasRowsBelow(path);
+    }
+
+    /** The start directory keeps its line, and the key of its name stays a row of it. */
+    private boolean mayVanish(TreePath directory) {
+        return !top.isAtOrBelow(directory) && tree.get().isDirectory(directory);
+    }
+
+    private void emptied(EmptiedDirectories.Emptied result, List<KeyTree.Change> later) {
+        Map<TreePath, Optional<TreeEntry>> rows = new HashMap<>();
+        result.ownKeys()
+                .forEach((path, own) -> rows.put(path, own.map(key -> Placement.V3.entry(new KeyRow(path, key)))));
+        reread(rows, result.revision(), later);
+    }
+
+    /** Whether the directory is loaded or loading, or has a row that says why it is neither. */
+    public boolean isRequested(TreePath directory) {
+        return tree.get().listed(directory).isPresent()
+                || loads.progress(directory).isPresent()
+                || placeholders.containsKey(directory);
     }
 
     /** Why the directory's rows are incomplete; absent if it is fully loaded. */
@@ -216,34 +259,27 @@ public final class TreeLoader {
                 : TreeLines.Contents.of(shown);
     }
 
-    /**
-     * Returns the placeholder row for an unloaded directory. If the top directory does not exist, it is shown as empty.
-     */
+    /** A directory that is neither loaded nor loading does not exist, and is shown as empty. */
     private TreeRow unloadedPlaceholder(TreePath directory) {
-        Optional<DirectoryLoads.Progress> progress = loads.progress(directory);
-        if (progress.isEmpty() && (directory.equals(top) || directory.equals(viewTop.get()))) {
-            return new TreeRow.Nothing(directory, TreeRow.Reason.EMPTY);
-        }
-        return new TreeRow.Loading(
-                directory,
-                progress.map(DirectoryLoads.Progress::children).orElse(0),
-                progress.map(DirectoryLoads.Progress::bytes).orElse(0L));
+        return loads.progress(directory)
+                .<TreeRow>map(progress -> new TreeRow.Loading(directory, progress.children(), progress.bytes()))
+                .orElseGet(() -> new TreeRow.Nothing(directory, TreeRow.Reason.EMPTY));
     }
 
     /** Shows a partial listing, unless the directory already has a complete listing or at least as many rows. */
-    private void progressed(TreePath directory, Children firstRows) {
+    private void progressed(TreePath directory, DirectoryLoads.FirstRows first) {
         int shown =
                 tree.get().listed(directory).map(rows -> rows.children().size()).orElse(0);
-        if (tree.get().directory(directory).isEmpty() && firstRows.size() > shown) {
-            // The revision of a partial listing is not known yet. Pass 0, so that the tree applies all of its retained
-            // watch events to the listing.
-            show(directory, new KeyTree.Directory(0, firstRows, false));
+        if (tree.get().directory(directory).isEmpty() && first.children().size() > shown) {
+            // The revision of a partial listing is not known yet.
+            show(directory, new KeyTree.Directory(0, first.children(), false), first.later());
         }
         changed(directory);
     }
 
-    private void show(TreePath directory, KeyTree.Directory listing) {
-        tree.set(tree.get().loaded(directory, listing, loads.retained(directory)));
+    private void show(TreePath directory, KeyTree.Directory listing, List<KeyTree.Change> later) {
+        tree.set(tree.get().loaded(directory, listing, later));
+        checkEmptied(later);
         onListed.accept(directory);
     }
 
@@ -253,13 +289,37 @@ public final class TreeLoader {
         Lookup lookup = loaded.lookup();
         if (lookup.node().isPresent() && loaded.isTooMany()) {
             placeholders.put(directory, new TreeRow.Nothing(directory, TreeRow.Reason.TOO_MANY));
-        } else if (lookup.node().filter(DirectoryNode.class::isInstance).isPresent()) {
-            show(directory, new KeyTree.Directory(lookup.revision(), loaded.children(), true));
+        } else if (lookup.node().orElse(null) instanceof DirectoryNode) {
+            show(directory, new KeyTree.Directory(lookup.revision(), loaded.children(), true), loaded.later());
             rereads.directoryLoaded(directory);
         } else {
-            update(directory, lookup);
+            foundNoDirectory(directory, lookup, loaded.later());
+        }
+        if (loaded.isBehind()) {
+            outdated.add(directory);
+            background.mailbox().postAfter(EventOrder.RETRY_PAUSE, this::reloadOutdated);
         }
         changed(directory, directory.parent());
+    }
+
+    /** If the directory has appeared since the read, its rows follow from the changes alone. */
+    private void foundNoDirectory(TreePath directory, Lookup lookup, List<KeyTree.Change> later) {
+        Optional<TreeEntry> key = lookup.node().map(TreeEntry::of);
+        tree.set(tree.get()
+                .reread(Map.of(directory, key), lookup.revision(), later)
+                .tree());
+        boolean isFlat = tree.get().placement() == Placement.V3;
+        boolean keepsOwnKey = isFlat && directory.equals(top);
+        boolean hasAppeared = later.stream()
+                .anyMatch(change -> !change.isRemoval()
+                        && (keepsOwnKey
+                                || change.entry().isDirectory()
+                                || !change.key().equals(directory)));
+        if (hasAppeared || tree.get().isDirectory(directory) || (keepsOwnKey && key.isPresent())) {
+            List<TreeEntry> own = key.filter(_ -> isFlat).map(row -> row.at(directory.asOwnKey())).stream()
+                    .toList();
+            show(directory, new KeyTree.Directory(lookup.revision(), Children.of(own), true), later);
+        }
     }
 
     private void notLoaded(TreePath directory, EtcdException failure) {
@@ -274,17 +334,17 @@ public final class TreeLoader {
         onChanged.accept(Set.copyOf(List.of(directories)));
     }
 
-    private void update(TreePath key, Lookup lookup) {
-        tree.set(lookup.node()
-                .map(node -> tree.get().reread(TreeEntry.of(node), lookup.revision()))
-                .orElseGet(() -> tree.get().missing(key, lookup.revision())));
+    private void found(TreePath path, Lookup lookup, List<KeyTree.Change> later) {
+        reread(Map.of(path, lookup.node().map(TreeEntry::of)), lookup.revision(), later);
     }
 
-    void reread(TreePath key, Lookup lookup) {
-        KeyTree before = tree.get();
-        update(key, lookup);
-        if (!before.entry(key).equals(tree.get().entry(key))) {
-            changed(key.parent());
+    /** See {@link KeyTree#reread}. */
+    void reread(Map<TreePath, Optional<TreeEntry>> rows, long revision, List<KeyTree.Change> later) {
+        KeyTree.Step step = tree.get().reread(rows, revision, later);
+        tree.set(step.tree());
+        checkEmptied(later);
+        if (!step.directories().isEmpty()) {
+            onChanged.accept(step.directories());
         }
     }
 

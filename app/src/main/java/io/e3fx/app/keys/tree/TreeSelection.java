@@ -16,6 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -413,6 +414,7 @@ public final class TreeSelection {
         List<TreePath> deleted = events.stream()
                 .filter(Event::isDelete)
                 .map(event -> event.node().path())
+                .flatMap(path -> Stream.of(path, path.asOwnKey()))
                 .filter(this::isFoundKey)
                 .toList();
         if (chosen instanceof Chosen.Results results && !deleted.isEmpty()) {

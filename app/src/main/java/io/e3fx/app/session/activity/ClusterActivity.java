@@ -62,9 +62,7 @@ public final class ClusterActivity {
 
         @Override
         public void changed(Event event) {
-            boolean isWrite = event.revision() >= since
-                    && event.revision() == event.node().modRevision();
-            if (isWrite
+            if (event.revision() >= since
                     && !stop.isDone()
                     && event.node() instanceof KeyRow row
                     && range.contains(row.path().key())) {

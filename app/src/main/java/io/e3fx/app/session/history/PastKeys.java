@@ -172,8 +172,7 @@ public final class PastKeys {
                 watch.key().key(),
                 watch.below(),
                 maxRevisions,
-                change -> sink.accept(
-                        Markers.event(keys.locate(change.node().key()).asPlainPath(), change)));
+                change -> sink.accept(Markers.event(keys.locate(change.node().key()), change)));
     }
 
     private static Event version(KeyNode node) {

@@ -112,8 +112,7 @@ final class RevisionReader {
                         top.key(),
                         top.range(),
                         revision,
-                        change -> add(
-                                Markers.event(keys.locate(change.node().key()).asPlainPath(), change)));
+                        change -> add(Markers.event(keys.locate(change.node().key()), change)));
         if (coverage.firstRevision() > revision) {
             return new RevisionChanges.Compacted();
         }

@@ -12,11 +12,13 @@ import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.RolledBackException;
 import io.e3fx.client.cluster.ClusterClient;
+import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.Revisions;
 import io.e3fx.client.members.ObservedMember.ObservedState;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.WatchStream;
@@ -30,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +75,9 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private volatile StandInSearch search = StandInSearch.OVER;
 
     private volatile long nextIndex;
+    /** Where the watcher of the v3 key with the directory's name resumes. */
+    private long nextOwnKeyIndex;
+
     private boolean wasOpen;
     private final Reconnector reconnector = new Reconnector(this::recover);
     private Optional<Diagnosis> reported = Optional.empty();
@@ -365,7 +371,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
             interests.interrupted();
         }
         if (meter.excess().isEmpty()) {
-            read(member.keys().follow(directory, nextIndex), newestIndex);
+            read(followAll(member.keys()), newestIndex);
         }
         while (!closed && meter.excess().isPresent() && member.keys() instanceof V3Tree tree) {
             if (!watchNarrowly(tree)) {
@@ -376,11 +382,21 @@ public final class WatchLoop implements Runnable, AutoCloseable {
             long since = nextIndex;
             // If this attempt fails, the next one must still reload.
             nextIndex = 0;
-            read(tree.follow(directory, since, Map.of(directory.range(), since)), since - 1);
+            read(tree.follow(directory, since, fromRevision(since)), since - 1);
         }
         Endpoint endpoint = member.endpoints().getFirst();
         return reasonToLeave.orElseGet(
                 () -> new ClientException(Reason.UNREACHABLE, endpoint + ": the watch was closed"));
+    }
+
+    private WatchStream followAll(KeyAccess keys) throws EtcdException, InterruptedException {
+        return keys instanceof V3Tree tree
+                ? tree.follow(directory, nextIndex, nextOwnKeyIndex)
+                : keys.follow(directory, nextIndex);
+    }
+
+    private Map<KeyRange, Long> fromRevision(long since) {
+        return directory.ranges().stream().collect(Collectors.toMap(range -> range, _ -> since));
     }
 
     /** Returns true when all keys may be watched again from {@link #nextIndex} on, and false if the stream has ended. */
@@ -440,6 +456,7 @@ public final class WatchLoop implements Runnable, AutoCloseable {
             Endpoint endpoint = stream.start().endpoint();
             long startedAt = stream.start().etcdIndex().orElse(0);
             if (nextIndex == 0 || wasDown) {
+                nextOwnKeyIndex = startedAt + 1;
                 sink.accept(new WatchUpdate.Reload(startedAt));
             }
             wasDown = false;
@@ -463,18 +480,29 @@ public final class WatchLoop implements Runnable, AutoCloseable {
     private void deliver(WatchStream stream) throws EtcdException, InterruptedException {
         for (Optional<Event> event = stream.next(); event.isPresent(); event = stream.next()) {
             publish(event.get());
+            // Watchers that have caught up get their events in order, but one revision's can come in either order.
+            nextOwnKeyIndex = Math.max(nextOwnKeyIndex, event.get().revision());
             reportLag();
         }
     }
 
     private void publish(Event event) {
         cluster.committed(event.revision());
-        nextIndex = event.revision() + 1;
+        if (isOwnKey(event)) {
+            nextOwnKeyIndex = event.revision() + 1;
+        } else {
+            nextIndex = event.revision() + 1;
+        }
         lastPut.record(event);
         if (!isRepeated(event)) {
             interests.changed(event);
             sink.accept(new WatchUpdate.Changed(event));
         }
+    }
+
+    private boolean isOwnKey(Event event) {
+        return event.node().path().equals(directory)
+                && client.keys().revisions().isPresent();
     }
 
     private void publishNarrowed(Event event) {

@@ -40,6 +40,7 @@ import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.run.LogStore;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
@@ -142,7 +143,9 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                 access(),
                 context.background(),
                 context.failureMessages());
-        editor = new EditorViewModel(access(), context.background(), context.clock(), keys::knownDirectory);
+        editor = new EditorViewModel(access(), context.background(), context.clock(), new TreeDirectories(keys));
+        // The editor must first get the events that have changed the tree.
+        subscriptions.add(keys.subscribe((_, _) -> mailbox.post(editor::followTree)));
         writeTimes = new WriteTimes(context.clock(), ZoneId.systemDefault());
         onWatchUpdates(writeTimes::accept);
         onWatchUpdates(editor::accept);
@@ -440,6 +443,25 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                         tabs.paths().stream().filter(path -> !path.isRoot()).map(path -> KeyRange.of(path.key())),
                         watched.pathsProperty().get().stream().flatMap(path -> path.ranges().stream()))
                 .collect(Collectors.toSet()));
+    }
+
+    private record TreeDirectories(KeyTreeViewModel keys) implements EditorViewModel.Directories {
+        @Override
+        public Optional<KeyNode> known(TreePath path) {
+            return keys.knownDirectory(path);
+        }
+
+        @Override
+        public boolean isRequested(TreePath path) {
+            return keys.loader().isRequested(path);
+        }
+
+        @Override
+        public void load(TreePath path) {
+            if (!isRequested(path)) {
+                keys.loader().reload(path);
+            }
+        }
     }
 
     private void showGuard() {

@@ -373,9 +373,10 @@ class SearchViewModelTest {
         keys.put("/app", "");
         type("app");
         watch(keys.put("/app/x", ""));
+
         assertThat(model.resultsProperty().get().hits())
                 .extracting(Hit::key)
-                .containsExactly(TreePath.of("/app").asOwnKey());
+                .containsExactly(TreePath.of("/app"), TreePath.of("/app").asOwnKey());
     }
 
     @Test

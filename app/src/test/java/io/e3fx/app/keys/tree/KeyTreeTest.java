@@ -14,6 +14,7 @@ import io.e3fx.client.v2.V2Names;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -34,7 +35,7 @@ class KeyTreeTest {
 
     @Test
     void addsNewKeyToLoadedDirectory() {
-        KeyTree.Step step = loaded.apply(List.of(set(key("/d/new", "v", 11))));
+        KeyTree.Step step = loaded.apply(changes(set(key("/d/new", "v", 11))));
         assertThat(names(step.tree(), "/d")).containsExactly("e", "new", "x");
         assertThat(step.directories()).isEqualTo(Set.of(TreePath.of("/d")));
         assertThat(step.keys()).isEqualTo(Set.of(TreePath.of("/d/new")));
@@ -48,7 +49,7 @@ class KeyTreeTest {
                 new DirectoryNode(path, end, Optional.empty(), 11, 6),
                 Optional.of(new DirectoryNode(path, Optional.empty(), Optional.empty(), 6, 6)));
 
-        assertThat(loaded.apply(List.of(update)).tree().entry(path))
+        assertThat(loaded.apply(changes(update)).tree().entry(path))
                 .get()
                 .returns(6L, TreeEntry::modRevision)
                 .returns(end, TreeEntry::expiration);
@@ -58,33 +59,21 @@ class KeyTreeTest {
     void ignoresKeyInUnloadedDirectory() {
         KeyTree some = KeyTree.empty(Optional.of(V2Names.HIDDEN_PREFIX))
                 .loaded(TreePath.ROOT, new KeyTree.Directory(10, of(directory("/d", 4)), true), List.of());
-        KeyTree.Step step = some.apply(List.of(set(key("/d/new", "v", 11))));
+        KeyTree.Step step = some.apply(changes(set(key("/d/new", "v", 11))));
         assertThat(step.directories()).isEmpty();
         assertThat(names(step.tree(), "/")).containsExactly("d");
     }
 
     @Test
     void addsIntermediateDirectories() {
-        KeyTree.Step step = loaded.apply(List.of(set(key("/n/m/k", "v", 11))));
+        KeyTree.Step step = loaded.apply(changes(set(key("/n/m/k", "v", 11))));
         assertThat(step.tree().entry(TreePath.of("/n"))).get().returns(true, TreeEntry::isDirectory);
         assertThat(step.tree().directory(TreePath.of("/n"))).isEmpty();
     }
 
     @Test
-    void showsDirectoryIfOneTransactionCreatesBothKeyAndItsChild() {
-        KeyTree live = loaded.apply(
-                        List.of(set(key("/t", "1", 11)), set(directory("/t", 11)), set(key("/t/c", "2", 11))))
-                .tree();
-        KeyTree refreshed =
-                live.loaded(TreePath.ROOT, new KeyTree.Directory(11, of(directory("/t", 0)), true), List.of());
-
-        assertThat(live.entry(TreePath.of("/t"))).get().returns(true, TreeEntry::isDirectory);
-        assertThat(refreshed.entry(TreePath.of("/t"))).get().returns(true, TreeEntry::isDirectory);
-    }
-
-    @Test
     void ignoresEventThatListingAlreadyReflects() {
-        KeyTree.Step step = loaded.apply(List.of(set(key("/a", "old", 9))));
+        KeyTree.Step step = loaded.apply(changes(set(key("/a", "old", 9))));
         assertThat(step.tree().entry(TreePath.of("/a")).orElseThrow().valuePreview())
                 .isEqualTo("1");
         assertThat(step.directories()).isEmpty();
@@ -92,26 +81,29 @@ class KeyTreeTest {
 
     @Test
     void replaysEventsOntoListingFromLaggingMember() {
-        KeyTree ahead = loaded.apply(List.of(set(key("/d/x", "new", 11)), removal("delete", "/d/e", true, 12)))
-                .tree();
-        KeyTree read = ahead.loaded(
-                TreePath.of("/d"),
-                new KeyTree.Directory(10, of(key("/d/x", "2", 5), directory("/d/e", 6)), true),
-                List.of());
+        List<KeyTree.Change> later = changes(set(key("/d/x", "new", 11)), removal("delete", "/d/e", true, 12));
+
+        KeyTree read = loaded.apply(later)
+                .tree()
+                .loaded(
+                        TreePath.of("/d"),
+                        new KeyTree.Directory(10, of(key("/d/x", "2", 5), directory("/d/e", 6)), true),
+                        later);
+
         assertThat(names(read, "/d")).containsExactly("x");
         assertThat(read.entry(TreePath.of("/d/x")).orElseThrow().valuePreview()).isEqualTo("new");
     }
 
     @Test
     void removingDirectoryUnloadsDescendants() {
-        KeyTree.Step step = loaded.apply(List.of(removal("delete", "/d", true, 11)));
+        KeyTree.Step step = loaded.apply(changes(removal("delete", "/d", true, 11)));
         assertThat(names(step.tree(), "/")).containsExactly("a");
         assertThat(step.tree().loadedDirectories()).isEqualTo(Set.of(TreePath.ROOT));
     }
 
     @Test
     void directoryExpiryRemovesChildren() {
-        KeyTree.Step step = loaded.apply(List.of(removal("expire", "/d/e", true, 11)));
+        KeyTree.Step step = loaded.apply(changes(removal("expire", "/d/e", true, 11)));
         assertThat(names(step.tree(), "/d")).containsExactly("x");
         assertThat(step.tree().directory(TreePath.of("/d/e"))).isEmpty();
         assertThat(step.keys()).isEmpty();
@@ -120,7 +112,7 @@ class KeyTreeTest {
     @Test
     void keyExpiryRemovesOnlyThatKey() {
         assertThat(names(
-                        loaded.apply(List.of(removal("expire", "/d/x", false, 11)))
+                        loaded.apply(changes(removal("expire", "/d/x", false, 11)))
                                 .tree(),
                         "/d"))
                 .containsExactly("e");
@@ -128,58 +120,60 @@ class KeyTreeTest {
 
     @Test
     void directoryReplacesKey() {
-        KeyTree.Step step = loaded.apply(List.of(set(directory("/a", 11))));
+        KeyTree.Step step = loaded.apply(changes(set(directory("/a", 11))));
         assertThat(step.tree().entry(TreePath.of("/a"))).get().returns(true, TreeEntry::isDirectory);
     }
 
     @Test
     void keyReplacesRemovedDirectory() {
-        KeyTree tree = loaded.apply(List.of(removal("delete", "/d", true, 11), set(key("/d", "v", 12))))
+        KeyTree tree = loaded.apply(changes(removal("delete", "/d", true, 11), set(key("/d", "v", 12))))
                 .tree();
         assertThat(tree.entry(TreePath.of("/d"))).get().returns(false, TreeEntry::isDirectory);
         assertThat(tree.directory(TreePath.of("/d/e"))).isEmpty();
     }
 
     @Test
-    void keyReappearsWhenDirectoryOfSameNameIsDeleted() {
-        KeyTree tree = loaded.apply(List.of(
-                        Event.delete(directory("/d", 11), Optional.empty()),
-                        set(key("/d", "v", 2)).withRevision(11)))
-                .tree();
-        assertThat(tree.entry(TreePath.of("/d"))).get().returns(2L, TreeEntry::modRevision);
-    }
-
-    @Test
     void knownHiddenKeysSurviveReload() {
-        KeyTree tree = loaded.reread(TreeEntry.of(key("/_h", "v", 8)), 10)
+        KeyTree tree = loaded.reread(row(key("/_h", "v", 8)), 10, List.of())
+                .tree()
                 .loaded(
                         TreePath.ROOT,
                         new KeyTree.Directory(12, of(key("/a", "1", 3), directory("/d", 4)), true),
                         List.of());
         assertThat(names(tree, "/")).containsExactly("d", "_h", "a");
         assertThat(tree.hidden(TreePath.ROOT)).extracting(TreeEntry::key).containsExactly(TreePath.of("/_h"));
-        assertThat(names(tree.missing(TreePath.of("/_h"), 12), "/")).containsExactly("d", "a");
+        assertThat(names(
+                        tree.reread(Map.of(TreePath.of("/_h"), Optional.empty()), 12, List.of())
+                                .tree(),
+                        "/"))
+                .containsExactly("d", "a");
     }
 
     @Test
     void rereadingKeyReplacesItsEntryAndOverridesOlderEvents() {
-        KeyTree tree = loaded.reread(TreeEntry.of(key("/d/x", "new", 12)), 12);
+        KeyTree tree = loaded.reread(row(key("/d/x", "new", 12)), 12, List.of()).tree();
         assertThat(tree.entry(TreePath.of("/d/x")).orElseThrow().valuePreview()).isEqualTo("new");
-        assertThat(tree.apply(List.of(set(key("/d/x", "old", 11)))).keys()).isEmpty();
+        assertThat(tree.apply(changes(set(key("/d/x", "old", 11)))).keys()).isEmpty();
     }
 
     @Test
     void eventTakesPrecedenceOverOlderResponse() {
-        KeyTree tree =
-                loaded.apply(List.of(removal("delete", "/d/x", false, 12))).tree();
-        assertThat(tree.reread(TreeEntry.of(key("/d/x", "2", 5)), 11)).isSameAs(tree);
-        KeyTree set = loaded.apply(List.of(set(key("/d/e/n", "2", 12)))).tree();
-        assertThat(set.missing(TreePath.of("/d/e"), 11)).isSameAs(set);
+        List<KeyTree.Change> removal = changes(removal("delete", "/d/x", false, 12));
+        KeyTree tree = loaded.apply(removal).tree();
+        assertThat(names(tree.reread(row(key("/d/x", "2", 5)), 11, removal).tree(), "/d"))
+                .containsExactly("e");
+
+        List<KeyTree.Change> put = changes(set(key("/d/e/n", "2", 12)));
+        KeyTree set = loaded.apply(put)
+                .tree()
+                .reread(Map.of(TreePath.of("/d/e"), Optional.empty()), 11, put)
+                .tree();
+        assertThat(names(set, "/d")).containsExactly("e", "x");
     }
 
     @Test
     void findsExpiredKeys() {
-        KeyTree tree = loaded.apply(List.of(set(KeyNodes.expiring("/d/t", "v", 11, Instant.ofEpochMilli(5000)))))
+        KeyTree tree = loaded.apply(changes(set(KeyNodes.expiring("/d/t", "v", 11, Instant.ofEpochMilli(5000)))))
                 .tree();
         assertThat(tree.expired(5000, 10)).isEmpty();
         assertThat(tree.expired(5001, 10)).extracting(TreeEntry::key).containsExactly(TreePath.of("/d/t"));
@@ -190,7 +184,7 @@ class KeyTreeTest {
     void updatesLoadedHiddenDirectory() {
         KeyTree tree = loaded.loaded(
                         TreePath.of("/_h"), new KeyTree.Directory(10, of(key("/_h/k", "1", 8)), true), List.of())
-                .apply(List.of(set(key("/_h/k", "2", 11))))
+                .apply(changes(set(key("/_h/k", "2", 11))))
                 .tree();
         assertThat(tree.entry(TreePath.of("/_h/k")).orElseThrow().valuePreview())
                 .isEqualTo("2");
@@ -198,8 +192,8 @@ class KeyTreeTest {
 
     @Test
     void unloadsDirectoriesMissingFromReload() {
-        KeyTree tree = loaded.afterGap()
-                .loaded(TreePath.ROOT, new KeyTree.Directory(2000, of(key("/a", "1", 3)), true), List.of());
+        KeyTree tree =
+                loaded.loaded(TreePath.ROOT, new KeyTree.Directory(2000, of(key("/a", "1", 3)), true), List.of());
         assertThat(tree.loadedDirectories()).isEqualTo(Set.of(TreePath.ROOT));
     }
 
@@ -220,6 +214,14 @@ class KeyTreeTest {
                         TreePath.of("/d"),
                         TreePath.of("/d/e/y"),
                         TreePath.of("/d/x"));
+    }
+
+    private static List<KeyTree.Change> changes(Event... events) {
+        return Stream.of(events).map(Placement.V2::change).toList();
+    }
+
+    private static Map<TreePath, Optional<TreeEntry>> row(KeyNode node) {
+        return Map.of(node.path(), Optional.of(TreeEntry.of(node)));
     }
 
     private static Children of(KeyNode... nodes) {

@@ -14,7 +14,6 @@ import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.client.v2.V2Names;
 import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
@@ -37,7 +36,7 @@ class KeyTreeViewModelTest {
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final KeyTreeViewModel model = new KeyTreeViewModel(
             TreePath.ROOT,
-            Optional.of(V2Names.HIDDEN_PREFIX),
+            keys.hiddenPrefix(),
             keys,
             new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
             Object::toString);
@@ -90,7 +89,7 @@ class KeyTreeViewModelTest {
     private KeyTreeViewModel treeOf(String top) {
         return new KeyTreeViewModel(
                 TreePath.of(top),
-                Optional.of(V2Names.HIDDEN_PREFIX),
+                keys.hiddenPrefix(),
                 keys,
                 new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
                 Object::toString);
@@ -211,6 +210,7 @@ class KeyTreeViewModelTest {
         keys.use(ApiVersion.V2);
         keys.put("/d/_hidden", "1");
         keys.put("/d/a", "1");
+        KeyTreeViewModel model = treeOf("/");
         model.reveal(TreePath.of("/d/_hidden"));
         assertThat(lines(model)).containsExactly("/", "/d", "/d/_hidden", "/d/a");
         model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
@@ -351,7 +351,7 @@ class KeyTreeViewModelTest {
     private KeyTreeViewModel slowModel(Deque<Runnable> responses) {
         return new KeyTreeViewModel(
                 TreePath.ROOT,
-                Optional.of(V2Names.HIDDEN_PREFIX),
+                keys.hiddenPrefix(),
                 keys,
                 new Background(Runnable::run, new FxMailbox(kit.clock(), responses::add)),
                 Object::toString);

@@ -86,7 +86,7 @@ class PagesAndCountsTest {
         watch(keys.put("/big/new/a", "v"));
         assertThat(rows().find(BIG.child("k000"))).isEmpty();
         long revision = keys.etcdIndex();
-        for (int i = 1; i <= KeyTree.REMEMBERED_EVENTS; i++) {
+        for (int i = 1; i <= KeyTreeViewModel.REMEMBERED_CHANGES; i++) {
             watch(KeyNodes.set(KeyNodes.key("/busy", "v", revision + i)));
         }
         rest.release();

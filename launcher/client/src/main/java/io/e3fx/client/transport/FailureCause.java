@@ -103,6 +103,8 @@ public enum FailureCause {
     RESPONSE_TOO_LARGE(Outcome.REJECTED),
     BINARY_UNSUPPORTED(Outcome.NOT_SENT),
     DIRECTORY_TTL_UNSUPPORTED(Outcome.REJECTED),
+    /** In v2, an ancestor of the path is a key. */
+    BELOW_KEY(Outcome.REJECTED),
 
     OTHER(Outcome.UNKNOWN);
 

@@ -10,14 +10,8 @@ import java.util.Optional;
  * @param label the name of the operation, such as {@code set} or v2's {@code compareAndSwap}
  * @param node the node after the change; for a delete, only its key and indexes
  * @param prevNode the previous node, if one was replaced, updated or deleted; a v3 watch of the tree omits it
- * @param revision the event's position in the watch, normally the node's mod revision. The two differ if a key
- *     reappears in the tree because a directory of the same name was deleted
  */
-public record Event(EventType type, String label, KeyNode node, Optional<KeyNode> prevNode, long revision) {
-
-    public Event(EventType type, String label, KeyNode node, Optional<KeyNode> prevNode) {
-        this(type, label, node, prevNode, node.modRevision());
-    }
+public record Event(EventType type, String label, KeyNode node, Optional<KeyNode> prevNode) {
 
     /** Converts a write's event, which has only a key, to a tree event at the given path. */
     public static Event of(TreePath path, WriteEvent written) {
@@ -40,6 +34,10 @@ public record Event(EventType type, String label, KeyNode node, Optional<KeyNode
         return new Event(EventType.DELETE, "delete", node, prevNode);
     }
 
+    public long revision() {
+        return node.modRevision();
+    }
+
     public boolean isDelete() {
         return type == EventType.DELETE;
     }
@@ -54,9 +52,7 @@ public record Event(EventType type, String label, KeyNode node, Optional<KeyNode
 
     /** Whether an existing node was overwritten. This is known even if the event lacks the previous node. */
     public boolean isUpdate() {
-        return !isDelete()
-                && !isCreate()
-                && (prevNode.isPresent() || (node.modRevision() == revision && node.createRevision() < revision));
+        return !isDelete() && !isCreate() && (prevNode.isPresent() || node.createRevision() < revision());
     }
 
     /** Whether the store reports that a TTL ran out. v3 reports that as an ordinary delete. */
@@ -79,11 +75,7 @@ public record Event(EventType type, String label, KeyNode node, Optional<KeyNode
     }
 
     public Event withNodes(KeyNode after, Optional<KeyNode> before) {
-        return new Event(type, label, after, before, revision);
-    }
-
-    public Event withRevision(long position) {
-        return new Event(type, label, node, prevNode, position);
+        return new Event(type, label, after, before);
     }
 
     /** Converts this event to one without tree paths; the inverse of {@link #of}. */

@@ -3,10 +3,12 @@ package io.e3fx.client.tree;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.transport.FailureCause;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
@@ -38,6 +40,18 @@ public interface KeyAccess extends KeyValues {
      */
     Lookup list(TreePath directory, Listing listing) throws EtcdException, InterruptedException;
 
+    /** Like {@link #list}, for a view. A path below a v2 key is then missing like any other, instead of an error. */
+    default Lookup lookUp(TreePath path, Listing listing) throws EtcdException, InterruptedException {
+        try {
+            return list(path, listing);
+        } catch (RejectedException rejected) {
+            if (!rejected.is(FailureCause.BELOW_KEY)) {
+                throw rejected;
+            }
+            return new Lookup(Optional.empty(), rejected.error().etcdIndex().orElse(0));
+        }
+    }
+
     /**
      * Watches a directory recursively. The caller closes the stream.
      *
@@ -58,22 +72,16 @@ public interface KeyAccess extends KeyValues {
      */
     Subtree subtree(TreePath path, ReadBounds bounds, IntConsumer progress) throws EtcdException, InterruptedException;
 
-    /**
-     * Returns the path of a key without sending a request.
-     *
-     * <p>If both a key {@code /a} and a directory {@code /a} exist, the tree lists the key inside the directory, as the
-     * directory's {@linkplain TreePath#asOwnKey own key}. This method detects that case only if this connection has
-     * already listed or watched the directory.
-     */
+    /** Returns the plain path of a key, without sending a request. */
     TreePath locate(Key key);
 
     /**
      * Returns the path of a key, which need not exist. The path depends on whether a directory has the same name,
-     * because the tree then lists the key inside that directory. Unlike {@link #locate}, this method asks the cluster
+     * because the tree then lists the key inside that directory. This method asks the cluster
      * for such a directory.
      */
     default TreePath findPath(Key key) throws EtcdException, InterruptedException {
-        TreePath path = locate(key).asPlainPath();
+        TreePath path = locate(key);
         boolean isOwn = revisions().isPresent()
                 && findInTree(path).orElse(null) instanceof DirectoryNode
                 // The web tool e3w marks a directory with a special key. The tree shows such a key as the directory

@@ -5,6 +5,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.tree.Event;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
 import io.e3fx.client.tree.WatchStream;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A v2 watch that first delivers the events missed since an earlier index, and then the live events. */
 record CaughtUpStream(WatchStream stream, List<Event> missed) implements WatchStream {
@@ -43,6 +45,9 @@ record CaughtUpStream(WatchStream stream, List<Event> missed) implements WatchSt
                     stream.start().value().from(since),
                     until,
                     missed::add);
+            // Unlike a live watch, the history reports hidden keys. Their later changes would have no event.
+            TreePath top = stream.start().value().key();
+            missed.removeIf(event -> isHiddenBelow(top, event.node().path()));
             isOpen = true;
             return new CaughtUpStream(stream, List.copyOf(missed));
         } finally {
@@ -50,6 +55,11 @@ record CaughtUpStream(WatchStream stream, List<Event> missed) implements WatchSt
                 stream.close();
             }
         }
+    }
+
+    private static boolean isHiddenBelow(TreePath top, TreePath key) {
+        return Stream.concat(key.ancestors().stream(), Stream.of(key))
+                .anyMatch(step -> !top.isAtOrBelow(step) && V2Names.isHidden(step));
     }
 
     private static EtcdError cleared(long since, long until) {

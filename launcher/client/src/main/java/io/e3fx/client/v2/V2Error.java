@@ -11,6 +11,10 @@ public record V2Error(int httpStatus, int code, String message, Optional<String>
         implements EtcdError {
     @Override
     public FailureCause failureCause() {
+        if (code == ErrorCode.NOT_A_DIRECTORY) {
+            return FailureCause.BELOW_KEY;
+        }
+
         // etcd 3.5 rejects the update of a directory, but reports the rejection as an internal Raft error.
         String subject = cause.orElse("");
         boolean isDirectoryUpdate = subject.startsWith("nodePath ") && subject.endsWith(" : Not a file ()");

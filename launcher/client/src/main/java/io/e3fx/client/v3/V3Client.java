@@ -166,7 +166,7 @@ public final class V3Client implements ClusterClient, KeyHistory {
 
     @Override
     public V3Tree keys() {
-        return tree.withCalls(calls);
+        return new V3Tree(calls);
     }
 
     @Override

@@ -6,24 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
-import io.e3fx.client.UnavailableException;
 import io.e3fx.client.transport.Environment;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.WatchStream;
 import io.e3fx.testkit.Untimed;
 import io.etcd.jetcd.api.Event;
-import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.RangeRequest;
-import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.ResponseHeader;
-import io.etcd.jetcd.api.ResponseOp;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
-import io.etcd.jetcd.api.TxnRequest;
-import io.etcd.jetcd.api.TxnResponse;
 import io.etcd.jetcd.api.WatchGrpc;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
@@ -59,7 +52,7 @@ class ChangeStreamTest {
     private final List<String> delivered = new ArrayList<>();
     private volatile String version = "3.5.12";
     private volatile List<WatchResponse> script = List.of();
-    private volatile boolean dropsConnection;
+
     private volatile boolean deniesStatus;
     private volatile boolean timersExpire;
     private FakeEtcd member;
@@ -67,7 +60,7 @@ class ChangeStreamTest {
 
     @BeforeEach
     void start() throws IOException {
-        member = new FakeEtcd(new Watches(), new Version(), new EmptyStore());
+        member = new FakeEtcd(new Watches(), new Version());
         client = new V3Client(
                 List.of(member.endpoint()),
                 Untimed.options().withEnvironment(new Environment(new Timers(), Optional.empty())));
@@ -112,29 +105,6 @@ class ChangeStreamTest {
                 .isInstanceOfSatisfying(
                         RejectedException.class,
                         rejected -> assertThat(rejected.is(Reason.COMPACTED)).isTrue());
-    }
-
-    @Test
-    void deliversBufferedEventsOnceAfterReconnect() throws Exception {
-        Event delete =
-                put("/gone/k", 12).toBuilder().setType(Event.EventType.DELETE).build();
-        script = List.of(batch().addEvents(put("/new/k", 10))
-                .addEvents(put("/gone/k", 11))
-                .addEvents(delete)
-                .build());
-        dropsConnection = true;
-        timersExpire = true;
-        try (WatchStream watch = client.keys().follow(TreePath.ROOT, 10)) {
-            assertThatThrownBy(watch::next).isInstanceOf(UnavailableException.class);
-        }
-
-        dropsConnection = false;
-        timersExpire = false;
-        catchUp();
-
-        assertThat(delivered)
-                .containsExactly(
-                        "CREATE /new", "SET /new/k", "CREATE /gone", "SET /gone/k", "DELETE /gone/k", "DELETE /gone");
     }
 
     private void catchUp() throws Exception {
@@ -225,35 +195,6 @@ class ChangeStreamTest {
             }
             response.onNext(StatusResponse.newBuilder().setVersion(version).build());
             response.onCompleted();
-        }
-    }
-
-    /**
-     * A KV service without keys. The client queries it to check whether a directory is empty, and buffers watch events
-     * until it has the response.
-     */
-    private final class EmptyStore extends KVGrpc.KVImplBase {
-        @Override
-        public void range(RangeRequest request, StreamObserver<RangeResponse> response) {
-            respond(RangeResponse.newBuilder().setHeader(HEADER).build(), response);
-        }
-
-        @Override
-        public void txn(TxnRequest request, StreamObserver<TxnResponse> response) {
-            TxnResponse.Builder txn = TxnResponse.newBuilder().setHeader(HEADER).setSucceeded(true);
-            request.getSuccessList()
-                    .forEach(_ -> txn.addResponses(
-                            ResponseOp.newBuilder().setResponseRange(RangeResponse.getDefaultInstance())));
-            respond(txn.build(), response);
-        }
-
-        private <T> void respond(T message, StreamObserver<T> response) {
-            if (dropsConnection) {
-                response.onError(Status.UNAVAILABLE.asRuntimeException());
-            } else {
-                response.onNext(message);
-                response.onCompleted();
-            }
         }
     }
 }

@@ -112,7 +112,7 @@ interface KeysContract extends ContractPart {
             while (!events.contains("CREATE " + directory + ":new")) {
                 events.add(nextEvent(watch));
             }
-            assertThat(events).hasSize(122).contains("DELETE " + directory + ":a/");
+            assertThat(events).hasSize(121);
         }
         Writes.applied(client, directory.deleteAll());
         assertThat(list(client, "/").nodes).extracting(KeyNode::path).doesNotContain(directory);
@@ -172,50 +172,23 @@ interface KeysContract extends ContractPart {
     }
 
     @Test
-    default void watchReportsCreatedAndDeletedDirectories() throws Exception {
+    default void watchReportsPlainKeysIncludingTheDirectorysOwn() throws Exception {
         V3Client client = connect();
         long first = client.confirm().etcdIndex().orElseThrow() + 1;
         put(client, "/live/a", "1");
-        list(client, "/");
-        list(client, "/live");
-        try (WatchStream watch = client.keys().follow(TreePath.ROOT, 0)) {
+        try (WatchStream watch = client.keys().follow(TreePath.of("/live/a"), 0)) {
             put(client, "/live/a/b", "2");
-            assertThat(nextEvent(watch)).isEqualTo("CREATE /live/a/");
             assertThat(nextEvent(watch)).isEqualTo("CREATE /live/a/b");
+            put(client, "/live/a-sibling", "");
             put(client, "/live/a", "3");
-            assertThat(nextEvent(watch)).isEqualTo("SET /live/a own");
+            assertThat(nextEvent(watch)).isEqualTo("SET /live/a");
             Writes.applied(client, Write.delete(Key.of("/live/a/b")));
             assertThat(nextEvent(watch)).isEqualTo("DELETE /live/a/b");
-            assertThat(nextEvent(watch)).isEqualTo("DELETE /live/a/");
-            assertThat(nextEvent(watch)).isEqualTo("SET /live/a");
             Writes.applied(client, Write.delete(Key.of("/live/a")));
             assertThat(nextEvent(watch)).isEqualTo("DELETE /live/a");
-            assertThat(nextEvent(watch)).isEqualTo("DELETE /live/");
         }
         try (WatchStream again = client.keys().follow(TreePath.of("/live"), first)) {
-            assertThat(nextEvent(again)).startsWith("CREATE /live");
-        }
-    }
-
-    @Test
-    default void keyKeepsItsModRevisionWhenDirectoryOfSameNameDisappears() throws Exception {
-        V3Client client = connect();
-        TreePath key = TreePath.of("/uncovered");
-        WriteEvent written = Writes.applied(client, Write.put(key.key(), Bytes.of("1"), Ttl.NONE));
-        put(client, "/uncovered/below", "2");
-        list(client, "/");
-        try (WatchStream watch = client.keys().follow(TreePath.ROOT, 0)) {
-            WriteEvent deleted =
-                    Writes.applied(client, Write.delete(key.child("below").key()));
-            assertThat(nextEvent(watch)).isEqualTo("DELETE /uncovered/below");
-            assertThat(nextEvent(watch)).isEqualTo("DELETE /uncovered/");
-            Event uncovered = watch.next().orElseThrow();
-            assertThat(uncovered.node().modRevision()).isEqualTo(written.node().modRevision());
-            assertThat(uncovered.revision()).isEqualTo(deleted.node().modRevision());
-            Writes.applied(
-                    client,
-                    new Write.Delete(
-                            key.key(), Guard.modRevision(uncovered.node().modRevision())));
+            assertThat(nextEvent(again)).isEqualTo("CREATE /live/a");
         }
     }
 
@@ -379,10 +352,7 @@ interface KeysContract extends ContractPart {
 
     private static String nextEvent(WatchStream watch) throws Exception {
         Event event = watch.next().orElseThrow();
-        return event.label().toUpperCase(Locale.ROOT) + " " + event.node().path()
-                + (event.node() instanceof DirectoryNode
-                        ? "/"
-                        : event.node().path().isOwnKey() ? " own" : "");
+        return event.label().toUpperCase(Locale.ROOT) + " " + event.node().path();
     }
 
     default Children list(V3Client client, String directory) throws Exception {

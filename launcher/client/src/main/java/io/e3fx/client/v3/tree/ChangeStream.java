@@ -6,7 +6,6 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.Key;
 import io.e3fx.client.Reply;
 import io.e3fx.client.UnavailableException;
-import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Watch;
@@ -24,7 +23,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -32,23 +30,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A v3 watch that also reports the creation and deletion of directories. The v3 API has no directories, so a directory
- * is considered to exist while it contains a key. Only directories that a caller has seen are reported.
- *
- * <p>The stream sends no request per event. A leased key is therefore reported with its lease ID but no TTL. After
- * deletes, a batched check finds the directories that have become empty. Events are held back until that check is done.
- * Otherwise, a watch that resumes after the last delivered event could miss a directory's deletion.
+ * A v3 watch of the keys below a directory, and of the key that has the directory's name. It reports each put and delete at
+ * the key's plain path, and sends no request for it. A leased key is therefore reported with its lease ID but no TTL.
  */
 public final class ChangeStream implements WatchStream {
-
-    /** The pause between two checks for empty directories. */
-    private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
-
-    /**
-     * Limits the memory for events that are held back until the next check for empty directories. When they exceed this
-     * size, the check runs early.
-     */
-    private static final long MAX_HELD_BYTES = 4 << 20;
 
     /**
      * How long {@link #catchUp} waits for a response. etcd sends missed events to watchers every 100 ms; the rest of
@@ -84,20 +69,17 @@ public final class ChangeStream implements WatchStream {
 
     private final V3Calls calls;
     private final boolean hasAllKeys;
-    private final Set<TreePath> directories;
+
     private final RangeWatch watch;
     private final Reply<Watch> start;
     private final Deque<Event> ready = new ArrayDeque<>();
-    private final EmptyDirectories emptied;
 
     /** The pending read of the next response, which runs on another thread. */
     private @Nullable Future<Optional<WatchResponse>> readAhead;
 
-    private long nextCheckNanos;
-    private long heldBytes;
     private volatile long revision;
     private volatile boolean hasBacklog;
-    private boolean isFragment;
+
     private Limit limit = (_, _, _) -> true;
     private long receivedProgress;
     private volatile long deliveredProgress;
@@ -114,18 +96,14 @@ public final class ChangeStream implements WatchStream {
      * Wraps an open watch call.
      *
      * @param calls sends requests to the watched member
-     * @param directories the directories that callers have seen; updated as they are created and emptied
      * @param hasAllKeys whether the watch covers the whole keyspace
      */
-    public ChangeStream(V3Calls calls, Set<TreePath> directories, Watch place, RangeWatch watch, boolean hasAllKeys) {
+    public ChangeStream(V3Calls calls, Watch place, RangeWatch watch, boolean hasAllKeys) {
         this.hasAllKeys = hasAllKeys;
         this.calls = calls;
-        this.nextCheckNanos = calls.scheduler().nanoTime();
-        this.directories = directories;
         this.watch = watch;
         this.start = watch.start().map(_ -> place);
         this.syncedRevision = start.etcdIndex().orElse(0);
-        this.emptied = new EmptyDirectories(calls, directories);
     }
 
     @Override
@@ -232,13 +210,11 @@ public final class ChangeStream implements WatchStream {
 
     /**
      * Receives responses until the queued events can be delivered. The last revision must be complete, because a caller
-     * that resumes the watch after a partial revision would miss the rest of it. Also, no check for empty directories
-     * may be pending.
+     * that resumes the watch after a partial revision would miss the rest of it.
      *
      * @return false if the stream ended before the events could be delivered
      */
     private boolean receive() throws EtcdException, InterruptedException {
-        heldBytes = 0;
         boolean isComplete = false;
         try {
             while (!isComplete) {
@@ -248,47 +224,14 @@ public final class ChangeStream implements WatchStream {
                 }
                 take(response.get());
                 hasBacklog = ready.size() >= BACKLOG_EVENTS;
-                if (!isFragment && emptied.hasCandidates() && !respondsBeforeCheck()) {
-                    reportEmptied();
-                    nextCheckNanos = calls.scheduler().nanoTime() + CHECK_INTERVAL.toNanos();
-                }
-                isComplete = !isFragment && !emptied.hasCandidates();
+                isComplete = !response.get().getFragment();
             }
             return true;
         } finally {
             if (!isComplete) {
-                discardHeld();
+                ready.clear();
             }
         }
-    }
-
-    /**
-     * Queues the events for directories that have become empty. After a mass delete, each directory's delete event is
-     * sent twice: before and after the events of its keys. The first lets a view drop the whole directory at once.
-     */
-    private void reportEmptied() throws EtcdException, InterruptedException {
-        List<Event> events = emptied.remove(revision);
-        if (hasBacklog && ready.getFirst().revision() == revision) {
-            events.stream().filter(Event::isDelete).forEach(ready::addFirst);
-        }
-        ready.addAll(events);
-    }
-
-    /**
-     * Discards the undelivered events and forgets the directories that they created, so that a resumed watch reports
-     * these events and directories again.
-     */
-    private void discardHeld() {
-        ready.stream()
-                .filter(event -> event.isCreate() && event.node() instanceof DirectoryNode)
-                .forEach(event -> directories.remove(event.node().path()));
-        ready.clear();
-    }
-
-    /** Returns whether another response arrives before the next check for empty directories is due. */
-    private boolean respondsBeforeCheck() throws InterruptedException {
-        long waitNanos = nextCheckNanos - calls.scheduler().nanoTime();
-        return waitNanos > 0 && heldBytes <= MAX_HELD_BYTES && respondsWithin(waitNanos);
     }
 
     private boolean respondsWithin(long waitNanos) throws InterruptedException {
@@ -328,38 +271,22 @@ public final class ChangeStream implements WatchStream {
         if (response.getEventsCount() == 0 && RangeWatch.isSynced(response, 0)) {
             receivedProgress = response.getHeader().getRevision();
         }
-        isFragment = response.getFragment();
-        heldBytes += response.getSerializedSize();
-        for (io.e3fx.messages.Event event : response.getEventsList()) {
-            batchRevisions += event.getKv().getModRevision() > revision ? 1 : 0;
-            revision = Math.max(revision, event.getKv().getModRevision());
-            TreePath path = TreeNodes.path(calls, event.getKv().getKey());
-            if (event.getType() == io.e3fx.messages.Event.EventType.DELETE) {
-                emptied.deleted(path);
-            } else {
-                noteDirectories(path, event.getKv().getModRevision());
+        for (io.e3fx.messages.Event message : response.getEventsList()) {
+            TreePath path = TreeNodes.path(calls, message.getKv().getKey());
+            Event event = Event.of(path, Pairs.event(path.key(), message));
+            ready.add(event);
+            // The directory's own key has its own watcher, which says nothing about the progress of the other keys.
+            if (!path.equals(start.value().key())) {
+                batchRevisions += event.revision() > revision ? 1 : 0;
+                revision = Math.max(revision, event.revision());
             }
-            boolean isShownAsDirectory = directories.contains(path);
-            if (isShownAsDirectory && TreeNodes.isMarker(event.getKv())) {
-                continue;
-            }
-            ready.add(TreeNodes.event(isShownAsDirectory ? path.asOwnKey() : path, event));
         }
-        if (!isFragment) {
+        if (!response.getFragment()) {
             long header = RangeWatch.isSynced(response, batchRevisions)
                     ? response.getHeader().getRevision()
                     : 0;
             syncedRevision = Math.max(syncedRevision, Math.max(revision, header));
             batchRevisions = 0;
-        }
-    }
-
-    private void noteDirectories(TreePath path, long createRevision) {
-        TreePath directory = path.parent();
-        if (!directory.isRoot() && !directories.contains(directory)) {
-            noteDirectories(directory, createRevision);
-            directories.add(directory);
-            ready.add(Event.create(new DirectoryNode(directory, createRevision)));
         }
     }
 

@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Reads the children of a directory page by page. All pages come from one revision, unless that revision is compacted
@@ -68,7 +67,6 @@ final class DirectoryRead {
     private final RangeReader reader;
     private final KeyExpirations leases;
     private final Listing listing;
-    private final Set<TreePath> directories;
 
     /** Keys that have not been emitted yet, because a later key may show that they are also directories. */
     private final Deque<KeyValue> undecided = new ArrayDeque<>();
@@ -84,22 +82,17 @@ final class DirectoryRead {
     private long bytes;
     private int count;
 
-    private DirectoryRead(V3Calls calls, Listing listing, Set<TreePath> directories, long revision) {
+    private DirectoryRead(V3Calls calls, Listing listing, long revision) {
         this.calls = calls;
         this.reader = new RangeReader(calls, revision);
         this.leases = new KeyExpirations(calls);
         this.listing = listing;
-        this.directories = directories;
+
         this.hasValuesInPages = listing.wantsValues();
     }
 
-    /**
-     * Implements {@link KeyAccess#list}.
-     *
-     * @param directories receives the child directories that are found
-     */
-    static Lookup list(V3Calls calls, TreePath path, Listing listing, Set<TreePath> directories)
-            throws EtcdException, InterruptedException {
+    /** Implements {@link KeyAccess#list}. */
+    static Lookup list(V3Calls calls, TreePath path, Listing listing) throws EtcdException, InterruptedException {
 
         boolean isRoot = path.isRoot();
         listing.begin();
@@ -117,7 +110,7 @@ final class DirectoryRead {
         Optional<KeyValue> own =
                 mayHaveOwn ? reply.value().getKvsList().stream().findFirst() : Optional.empty();
         long revision = reply.etcdIndex().orElse(0);
-        DirectoryRead level = new DirectoryRead(calls, listing, directories, revision);
+        DirectoryRead level = new DirectoryRead(calls, listing, revision);
         if (!path.isOwnKey()) {
             for (Part part : Part.of(path, ByteString.copyFromUtf8(String.valueOf(calls.separator())))) {
                 for (ByteRange range : calls.readableOf(part.range())) {
@@ -283,10 +276,8 @@ final class DirectoryRead {
         if (!undecided.isEmpty() && undecided.peek().getKey().equals(name)) {
             undecided.pop();
         }
-        TreePath path = TreeNodes.path(calls, name);
-        directories.add(path);
         count++;
-        listing.child(new DirectoryNode(path));
+        listing.child(new DirectoryNode(TreeNodes.path(calls, name)));
     }
 
     private void key(KeyValue pair) throws EtcdException, InterruptedException {

@@ -3,7 +3,6 @@ package io.e3fx.client.v3.tree;
 import com.google.protobuf.ByteString;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyEntry;
-import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Markers;
@@ -34,11 +33,6 @@ final class TreeNodes {
             throws EtcdException, InterruptedException {
         KeyNode node = of(path, pair);
         return node instanceof KeyRow row ? new KeyRow(path, leases.withTtl(row.entry())) : node;
-    }
-
-    /** Converts a watch event to a tree event, without TTLs. */
-    static Event event(TreePath path, io.e3fx.messages.Event event) {
-        return Markers.event(path, Pairs.event(path.key(), event));
     }
 
     static KeyRow withoutValue(TreePath path, KeyValue pair) {

@@ -36,15 +36,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
 /** Derives the key tree from the separators in v3 keys. Thread-safe. */
 public final class V3Tree extends V3Keys implements KeyAccess {
-    /** The directories that have been listed; {@link ChangeStream} reports their changes. */
-    private final Set<TreePath> directories;
 
     /**
      * The start directory, if one was set with {@link #startingAt}. Each listing of it also reloads the user's
@@ -55,27 +51,14 @@ public final class V3Tree extends V3Keys implements KeyAccess {
     private final Runnable permissionsChanged;
 
     public V3Tree(V3Calls calls) {
-        this(calls, ConcurrentHashMap.newKeySet(), Retries.brief(calls.scheduler()), Optional.empty(), () -> {});
+        this(calls, Retries.brief(calls.scheduler()), Optional.empty(), () -> {});
     }
 
-    private V3Tree(
-            V3Calls calls,
-            Set<TreePath> directories,
-            Retries retries,
-            Optional<TreePath> top,
-            Runnable permissionsChanged) {
+    private V3Tree(V3Calls calls, Retries retries, Optional<TreePath> top, Runnable permissionsChanged) {
+
         super(calls, retries);
         this.top = top;
         this.permissionsChanged = permissionsChanged;
-        this.directories = directories;
-    }
-
-    /**
-     * Returns a tree that sends its requests through {@code others} and retries only briefly. Both trees share one set
-     * of known directories.
-     */
-    public V3Tree withCalls(V3Calls others) {
-        return new V3Tree(others, directories, Retries.brief(others.scheduler()), top, permissionsChanged);
     }
 
     /**
@@ -83,18 +66,18 @@ public final class V3Tree extends V3Keys implements KeyAccess {
      * onChange} if they have changed.
      */
     public KeyAccess startingAt(TreePath start, Runnable onChange) {
-        return new V3Tree(calls, directories, retries, Optional.of(start), onChange);
+        return new V3Tree(calls, retries, Optional.of(start), onChange);
     }
 
     @Override
     public KeyAccess withRetries(BooleanSupplier isCancelled) {
-        return new V3Tree(calls, directories, Retries.forTask(calls.scheduler(), isCancelled), top, permissionsChanged);
+        return new V3Tree(calls, Retries.forTask(calls.scheduler(), isCancelled), top, permissionsChanged);
     }
 
     @Override
     public BulkReads<KeyAccess> inBulk() {
         return new BulkReads<>(
-                new V3Tree(calls.withPriority(Priority.TASK), directories, retries, top, permissionsChanged),
+                new V3Tree(calls.withPriority(Priority.TASK), retries, top, permissionsChanged),
                 Optional.of(calls.scheduler()));
     }
 
@@ -110,7 +93,7 @@ public final class V3Tree extends V3Keys implements KeyAccess {
                 permissionsChanged.run();
             }
             V3Calls reads = listing.isBackground() ? calls.withPriority(Priority.BACKGROUND) : calls;
-            return DirectoryRead.list(reads, directory, listing, directories);
+            return DirectoryRead.list(reads, directory, listing);
         });
     }
 
@@ -157,8 +140,7 @@ public final class V3Tree extends V3Keys implements KeyAccess {
 
     @Override
     public TreePath locate(Key key) {
-        TreePath path = TreePath.of(key.bytes(), calls.separator());
-        return directories.contains(path) || top.equals(Optional.of(path)) ? path.asOwnKey() : path;
+        return TreePath.of(key.bytes(), calls.separator());
     }
 
     /**
@@ -171,7 +153,14 @@ public final class V3Tree extends V3Keys implements KeyAccess {
 
     @Override
     public ChangeStream follow(TreePath path, long since) throws EtcdException, InterruptedException {
-        List<ByteRange> readable = calls.readableOf(ByteRange.of(path.range()));
+        return follow(path, since, since);
+    }
+
+    /**
+     * Like {@link #follow(TreePath, long)}. The key that has the directory's name needs its own watcher, which may have been
+     * behind the other one, so it resumes at its own revision.
+     */
+    public ChangeStream follow(TreePath path, long since, long ownKeySince) throws EtcdException, InterruptedException {
         if (since > 0 && !isResumable(path)) {
             throw GrpcErrors.rejected(
                     Reason.COMPACTED,
@@ -181,10 +170,13 @@ public final class V3Tree extends V3Keys implements KeyAccess {
                     calls.rotation().endpoints().getFirst());
         }
         long first = since > 0 ? since : nextRevision();
-        return open(
-                path,
-                first,
-                readable.stream().map(range -> new Part(range, first)).toList());
+        List<Part> parts = new ArrayList<>();
+        calls.readableOf(ByteRange.of(path.range())).forEach(range -> parts.add(new Part(range, first)));
+        if (!path.isRoot() && !parts.isEmpty()) {
+            calls.readableOf(ByteRange.singleKey(Pairs.bytes(path.bytes())))
+                    .forEach(range -> parts.add(new Part(range, since > 0 ? ownKeySince : first)));
+        }
+        return open(path, first, parts);
     }
 
     /**
@@ -215,7 +207,7 @@ public final class V3Tree extends V3Keys implements KeyAccess {
         // Previous values would double the traffic, and cost etcd a read for each event.
         RangeWatch watch = RangeWatch.openParts(calls, parts, path.toString(), since, /* wantsPrevious= */ false);
         boolean hasAllKeys = parts.equals(List.of(new Part(ByteRange.ALL, since)));
-        return new ChangeStream(calls, directories, Watch.subtree(path), watch, hasAllKeys);
+        return new ChangeStream(calls, Watch.subtree(path), watch, hasAllKeys);
     }
 
     @Override

@@ -1,0 +1,35 @@
+package io.e3fx.app.shell.workspace;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Runs the {@link KeysModel} on the test kit. {@code -De3fx.keys.seed} and {@code -De3fx.keys.seeds} select other seeds,
+ * and {@code -De3fx.keys.allSteps=true} saves the search for a failure's shortest sequence.
+ */
+class KeysModelTest {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V3_CROWDED")
+    void tabEqualsClusterOnceWritesHaveStopped(KeysSetup setup) {
+        verify(setup, Long.getLong("e3fx.keys.seed", 1), Long.getLong("e3fx.keys.seeds", 3));
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @EnumSource
+    void tabEqualsClusterInFurtherRuns(KeysSetup setup) {
+        verify(setup, 101, setup == KeysSetup.V3_CROWDED ? 3 : 25);
+    }
+
+    private void verify(KeysSetup setup, long first, long count) {
+        for (long seed = first; seed < first + count; seed++) {
+            KeysModel.verify(setup, seed, () -> new KitKeysSubject(setup), folder);
+        }
+    }
+}

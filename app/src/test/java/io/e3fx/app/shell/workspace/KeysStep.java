@@ -1,0 +1,93 @@
+package io.e3fx.app.shell.workspace;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * One step of {@link KeysModel}. Every step is possible in every state, so any steps can be left out of a failed run.
+ *
+ * @param number selects a row, a member, a revision or a duration
+ */
+record KeysStep(Kind kind, String key, String otherKey, String value, int number) {
+    enum Kind {
+        PUT(18),
+        PUT_WITH_TTL(3),
+        DELETE(10),
+        DELETE_BELOW(6),
+        /** In v3, a transaction that puts one key and deletes another. In v2, a directory replaces the key. */
+        REPLACE(4),
+        /** In v3, a transaction that puts two keys. In v2, an empty directory is created. */
+        CREATE(3),
+        EXPIRE(2),
+        PUT_CROWD(0),
+        DELETE_MOST_OF_CROWD(0),
+
+        CLICK(16),
+        COLLAPSE(2),
+        GO_TO(3),
+        SEARCH_NAMES(3),
+        SEARCH_PATH(1),
+        SEARCH_VALUES(1),
+        OPEN_HIT(1),
+        ALL_LEVELS(2),
+        REFRESH(1),
+        TRAVEL(1),
+        RETURN(2),
+        HIDE(1),
+        SHOW(1),
+
+        WAIT(14),
+        HOLD_RESPONSE(5),
+        RELEASE(3),
+        DROP_WATCH(3),
+        COMPACT(3),
+        DISTURB_MEMBER(2),
+        /** Ends all faults, and compares the tab with the cluster. */
+        CHECK(3);
+
+        private final int weight;
+
+        Kind(int weight) {
+            this.weight = weight;
+        }
+
+        private int weight(KeysSetup setup) {
+            boolean isCrowdStep = weight == 0 || this == SEARCH_NAMES;
+            return setup == KeysSetup.V3_CROWDED && isCrowdStep ? 8 : weight;
+        }
+    }
+
+    /** Returns a few puts, followed by random steps. */
+    static List<KeysStep> random(KeysSetup setup, long seed, int count) {
+        Random random = new Random(seed * 7919 + setup.ordinal());
+        List<Kind> kinds = Stream.of(Kind.values())
+                .flatMap(kind -> Collections.nCopies(kind.weight(setup), kind).stream())
+                .toList();
+        List<KeysStep> steps = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            Kind kind = i < 3 ? Kind.PUT : kinds.get(random.nextInt(kinds.size()));
+            boolean isMarker = setup == KeysSetup.V3_MARKERS && random.nextInt(3) == 0;
+            String value = isMarker ? KeysSetup.MARKER : "xy".charAt(random.nextInt(2)) + String.valueOf(i);
+            steps.add(new KeysStep(kind, name(setup, random), name(setup, random), value, random.nextInt(60)));
+        }
+        return steps;
+    }
+
+    /** Names are so few that most keys are also prefixes. "a-" sorts between the key "a" and the keys below it. */
+    private static String name(KeysSetup setup, Random random) {
+        List<String> segments = List.of("a", "a", "a", "a", "b", "b", "b", "a-");
+        return IntStream.rangeClosed(0, random.nextInt(3))
+                .mapToObj(_ -> setup.separator() + segments.get(random.nextInt(segments.size())))
+                .collect(Collectors.joining());
+    }
+
+    @Override
+    public String toString() {
+        return String.join(" ", kind.name(), key, otherKey, value, String.valueOf(number));
+    }
+}

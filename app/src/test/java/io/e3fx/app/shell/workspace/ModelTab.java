@@ -1,0 +1,152 @@
+package io.e3fx.app.shell.workspace;
+
+import io.e3fx.app.cluster.members.MemberActions;
+import io.e3fx.app.cluster.timeline.TimelineViewModel;
+import io.e3fx.app.keys.editor.Drafts;
+import io.e3fx.app.keys.editor.EditState;
+import io.e3fx.app.keys.search.ModelSearch;
+import io.e3fx.app.keys.tree.Children;
+import io.e3fx.app.keys.tree.DirectoryTableViewModel;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.keys.tree.RowPreviews;
+import io.e3fx.app.keys.tree.TreeEntry;
+import io.e3fx.app.keys.tree.TreeLine;
+import io.e3fx.app.keys.tree.TreeLines;
+import io.e3fx.app.keys.tree.TreeRow;
+import io.e3fx.app.page.PageContext;
+import io.e3fx.app.session.Keyspaces;
+import io.e3fx.app.session.changes.ChangeLogs;
+import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.value.ValueChoices;
+import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.run.JournalFolder;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A tab with its real session, watch and view-models. In place of the views, it asks for all rows and previews, and shows
+ * a table where {@link CenterPane} would. Confined to the thread that runs the mailbox.
+ */
+final class ModelTab implements AutoCloseable {
+    private static final Texts TEXTS = Texts.load();
+    private static final Duration TICK = Duration.ofSeconds(1);
+    /** More rows do not fit on a screen. */
+    private static final int MAX_VISIBLE_ROWS = 60;
+
+    final ClusterViewModel cluster;
+    final KeyTreeViewModel keys;
+    final DirectoryTableViewModel table;
+    final ModelSearch search;
+
+    private final Background background;
+    private final Keyspaces keyspaces;
+    private Optional<TreePath> tableDirectory = Optional.empty();
+    private boolean showsTable;
+    private boolean isClosed;
+
+    ModelTab(ConnectionSettings access, Background background, Path folder) {
+        this.background = background;
+        PageContext context = new PageContext(
+                background,
+                TEXTS,
+                new FailureMessages(TEXTS),
+                access.environment(),
+                new Drafts(folder, background),
+                new JournalFolder(folder),
+                new ChangeLogs(folder, Runnable::run),
+                new ValueChoices());
+        keyspaces = new Keyspaces(_ -> {}, context.clock());
+        keyspaces.show(access.api());
+        cluster = new ClusterViewModel(
+                keyspaces.opener(access), MemberActions.none(), new TimelineViewModel(false, context.clock()), context);
+        // The health checks would take most of the time.
+        keyspaces.setProbing(false);
+        keyspaces.setHidden(true);
+        keys = cluster.keys();
+        search = new ModelSearch(cluster, cluster.context().background());
+        table = new DirectoryTableViewModel(
+                keys, cluster.browsingProperty(), cluster.context().background(), this::tableRows, this::redraw);
+        keys.previews().add(new RowPreviews.Viewport(this::visible, this::redraw));
+        keys.subscribe((_, _) -> redraw());
+        keys.linesProperty().subscribe((_, _) -> redraw());
+        cluster.editor().stateProperty().subscribe(this::show);
+        keys.counts().setActive(true);
+        cluster.start();
+        tick();
+    }
+
+    private void tick() {
+        if (!isClosed) {
+            keys.tick(background.scheduler().instant());
+            background.mailbox().postAfter(TICK, this::tick);
+        }
+    }
+
+    private void show(EditState state) {
+        boolean isGone = state instanceof EditState.Gone || state instanceof EditState.Unreadable;
+        showsTable = (!isGone && state.path().filter(cluster::isDirectory).isPresent())
+                || state.shown().orElse(null) instanceof DirectoryNode;
+        if (showsTable) {
+            keys.loader().ensureLoaded(state.path().orElseThrow());
+            if (!tableDirectory.equals(state.path())) {
+                tableDirectory = state.path();
+                table.show(tableDirectory.orElseThrow());
+            }
+        }
+        redraw();
+    }
+
+    private void redraw() {
+        table.update(showsTable);
+        visible().map(keys.previews()::complete).forEach(keys.counts()::of);
+    }
+
+    private Stream<TreeEntry> visible() {
+        Stream<TreeEntry> nodes = lines().stream()
+                .flatMap(line -> line.row() instanceof TreeRow.Node node ? Stream.of(node.entry()) : Stream.empty());
+        return Stream.concat(nodes, tableRows().stream());
+    }
+
+    List<TreeLine> lines() {
+        TreeLines lines = keys.linesProperty().get();
+        return IntStream.range(0, Math.min(lines.size(), MAX_VISIBLE_ROWS))
+                .mapToObj(lines::get)
+                .toList();
+    }
+
+    /** The directory whose table is on screen. */
+    Optional<TreePath> shownTable() {
+        return tableDirectory.filter(_ -> showsTable);
+    }
+
+    List<TreeEntry> tableRows() {
+        Children rows = showsTable ? table.listed() : Children.none();
+        return IntStream.range(0, Math.min(rows.size(), MAX_VISIBLE_ROWS))
+                .mapToObj(rows::get)
+                .toList();
+    }
+
+    /** F5. */
+    void refresh() {
+        keys.reloadAll();
+        cluster.editor().reload();
+        search.refresh();
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        table.close();
+        keyspaces.close();
+        cluster.close();
+        cluster.session().close();
+    }
+}

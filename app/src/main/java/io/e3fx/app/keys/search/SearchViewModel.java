@@ -399,6 +399,7 @@ final class SearchViewModel implements AutoCloseable {
      * v3 watch events carry no TTL. Call about once a second.
      */
     void tick(List<Long> leasesOnScreen) {
+        emptied.check();
         if (hasTtlFilter) {
             shownLeases = leasesOnScreen;
             update();

@@ -100,7 +100,7 @@ public final class EmptiedDirectories<T> {
         minKeys.clear();
     }
 
-    /** Checks the doubtful directories, now or after the pause that follows the previous check. */
+    /** Checks the doubtful directories, now or after the previous check. Call it also about once a second. */
     public void check() {
         if (isBusy) {
             return;
@@ -123,13 +123,17 @@ public final class EmptiedDirectories<T> {
                     if (!read.hasGap()) {
                         counted(directories, counts, read);
                     }
-                    pause(INTERVAL);
+                    background.mailbox().postAfter(INTERVAL, () -> {
+                        isBusy = false;
+                        check();
+                    });
                 },
                 failure -> {
                     if (!failure.is(EtcdException.Reason.PERMISSION_DENIED)) {
                         doubtful.addAll(directories);
                     }
-                    pause(RETRY_INTERVAL);
+                    // The owner's next tick repeats the check, so that a closed tab does not.
+                    background.mailbox().postAfter(RETRY_INTERVAL, () -> isBusy = false);
                 });
     }
 
@@ -164,12 +168,5 @@ public final class EmptiedDirectories<T> {
         if (!emptied.ownKeys().isEmpty()) {
             done.accept(emptied, read.after(emptied.revision()));
         }
-    }
-
-    private void pause(Duration pause) {
-        background.mailbox().postAfter(pause, () -> {
-            isBusy = false;
-            check();
-        });
     }
 }

@@ -442,6 +442,7 @@ public final class KeyTreeViewModel {
             descendants.readOverdue(now, previews::visible);
             previews.tick();
         }
+        loader.tick();
         counts.update();
     }
 
@@ -510,6 +511,7 @@ public final class KeyTreeViewModel {
         valueListeners.forEach(listener -> listener.events().accept(events));
         KeyTree.Step step = loader.apply(changes);
         descendants.accept(changes);
+        step.directories().forEach(this::listed);
         changed(step.directories(), step.keys());
         // These have no row that could report that they have appeared.
         Stream.concat(Stream.of(top, viewTop.get()), shownProperty().get().stream())
@@ -567,24 +569,17 @@ public final class KeyTreeViewModel {
                 child -> tree.get().isHidden(child) || viewTop.get().isAtOrBelow(child));
     }
 
-    private void listed(TreePath directory) {
-        followRows(directory);
-        descend(directory);
-    }
-
     /** Collapses the subdirectories that have vanished, and loads those that are expanded or shown. */
-    private void followRows(TreePath directory) {
-        if (tree.get().listed(directory).isEmpty()) {
-            return;
-        }
+    private void listed(TreePath directory) {
         closeGone(directory);
         Stream.concat(expanded.expandedChildren(directory).stream(), shownProperty().get().stream())
                 .filter(child -> child.parent().equals(directory) && tree.get().isDirectory(child))
                 .forEach(loader::loadUnlessStopped);
+        descend(directory);
     }
 
     private void changed(Set<TreePath> directories, Set<TreePath> keys) {
-        List.copyOf(directories).forEach(this::followRows);
+
         loader.updateFreshness();
         showLines();
         counts.update();

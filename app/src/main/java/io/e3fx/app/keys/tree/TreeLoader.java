@@ -193,6 +193,11 @@ public final class TreeLoader {
         return step;
     }
 
+    /** Repeats a check for empty directories that has failed. */
+    void tick() {
+        emptied.check();
+    }
+
     /** Has the v3 directories checked that may have vanished with these changes. */
     private void checkEmptied(List<KeyTree.Change> changes) {
         if (tree.get().placement() == Placement.V2) {
@@ -343,6 +348,7 @@ public final class TreeLoader {
         KeyTree.Step step = tree.get().reread(rows, revision, later);
         tree.set(step.tree());
         checkEmptied(later);
+        step.directories().forEach(onListed);
         if (!step.directories().isEmpty()) {
             onChanged.accept(step.directories());
         }

@@ -63,6 +63,10 @@ public final class ModelSearch {
                 Trigger.REQUEST);
     }
 
+    public void tick() {
+        model.tick(List.of());
+    }
+
     public void refresh() {
         model.forgetNames();
         model.repeat();

@@ -104,15 +104,27 @@ final class KeysModel {
             case WAIT -> subject.pass(Duration.ofMillis(10 + step.number() * 5L));
             case HOLD_RESPONSE -> subject.holdResponse(step.number());
             case RELEASE -> subject.release();
-            case DROP_WATCH -> drop(step);
+            case DROP_WATCH -> drop(aimed(step));
             case COMPACT -> compact();
             case DISTURB_MEMBER -> subject.disturbMember(step.number());
             case PUT, PUT_WITH_TTL, DELETE, DELETE_BELOW, REPLACE, CREATE, EXPIRE, PUT_CROWD, DELETE_MOST_OF_CROWD ->
-                write(step);
+                write(aimed(step));
             default -> use(step);
         }
         subject.pass(Duration.ZERO);
         return Optional.empty();
+    }
+
+    /** A third of the writes concern what the user has open, where they are most likely to race with a read. */
+    private KeysStep aimed(KeysStep step) {
+        String shown =
+                tab.keys.shownProperty().get().map(path -> path.bytes().text()).orElse("");
+        if (shown.isEmpty() || step.number() % 3 != 0 || setup == KeysSetup.V3_CROWDED) {
+            return step;
+        }
+        boolean isBelow = step.number() % 9 == 0 && shown.length() < 6;
+        String key = isBelow ? shown + setup.separator() + "a" : shown;
+        return new KeysStep(step.kind(), key, step.otherKey(), step.value(), step.number());
     }
 
     /** Half of the outages miss a write and a compaction, because three such steps would rarely follow each other. */
@@ -211,6 +223,8 @@ final class KeysModel {
                 if (line.state() == TreeLine.State.CLOSED) {
                     keys.expand(line.key());
                 }
+                // The request may have reached the member, but its response has not arrived.
+                subject.pass(Duration.ofMillis(step.value().startsWith("x") ? 60 : 0));
             }
             case COLLAPSE -> keys.close(line.key());
             case GO_TO -> keys.reveal(setup.path(setup.top() + step.key()));

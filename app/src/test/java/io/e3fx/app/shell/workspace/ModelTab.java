@@ -86,6 +86,7 @@ final class ModelTab implements AutoCloseable {
     private void tick() {
         if (!isClosed) {
             keys.tick(background.scheduler().instant());
+            search.tick();
             background.mailbox().postAfter(TICK, this::tick);
         }
     }

@@ -92,8 +92,8 @@ public final class ModelSearch {
     public Claim claim() {
         return switch (model.state()) {
             case State.Running _ -> Claim.RUNNING;
-            case State.Ended _ when model.resultsProperty().get().isOutdated() -> Claim.MAY_BE_OUTDATED;
-            case State.Ended(Search.End.Done _) -> Claim.ALL_MATCHES;
+            case State.Ended(Search.End.Done _) ->
+                model.resultsProperty().get().isOutdated() ? Claim.MAY_BE_OUTDATED : Claim.ALL_MATCHES;
             case State.Ended _ -> Claim.FIRST_MATCHES;
             default -> Claim.NONE;
         };

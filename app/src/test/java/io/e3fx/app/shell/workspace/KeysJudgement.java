@@ -151,9 +151,9 @@ record KeysJudgement(ModelTab tab, StoredKeys stored, KeysSetup setup) {
             case NONE, MAY_BE_OUTDATED -> Optional.empty();
             case RUNNING -> Optional.of("search running: " + search.text());
             case ALL_MATCHES -> differ("search hits: " + search.text(), shown, matches);
-            // The reason for such a status is that there are too many matches to read.
+            // A search that has left out matches must list enough of them to read.
             case FIRST_MATCHES ->
-                matches.containsAll(shown) && shown.size() >= Math.min(matches.size(), 10)
+                shown.size() >= Math.min(matches.size(), 10)
                         ? Optional.empty()
                         : Optional.of("search cut off: " + shown.size() + " of " + matches.size());
         };

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -101,6 +102,10 @@ final class KeysModel {
             case CHECK -> {
                 return check();
             }
+            case RACE -> {
+                race(step);
+                return check();
+            }
             case WAIT -> subject.pass(Duration.ofMillis(10 + step.number() * 5L));
             case HOLD_RESPONSE -> subject.holdResponse(step.number());
             case RELEASE -> subject.release();
@@ -115,16 +120,29 @@ final class KeysModel {
         return Optional.empty();
     }
 
+    private void race(KeysStep step) {
+        Random random = new Random(step.toString().hashCode());
+        use(step.as(KeysStep.Kind.CLICK, step.key()));
+        subject.pass(Duration.ofMillis(random.nextInt(5) * 55L));
+        List<KeysStep.Kind> kinds = List.of(KeysStep.Kind.PUT, KeysStep.Kind.DELETE_BELOW);
+        String below = random.nextInt(3) == 0 ? setup.separator() + "a" : "";
+        String key = shown().isEmpty() || setup == KeysSetup.V3_CROWDED ? step.key() : shown() + below;
+        write(step.as(kinds.get(random.nextInt(2)), key));
+    }
+
+    private String shown() {
+        return tab.keys.shownProperty().get().map(path -> path.bytes().text()).orElse("");
+    }
+
     /** A third of the writes concern what the user has open, where they are most likely to race with a read. */
     private KeysStep aimed(KeysStep step) {
-        String shown =
-                tab.keys.shownProperty().get().map(path -> path.bytes().text()).orElse("");
+        String shown = shown();
         if (shown.isEmpty() || step.number() % 3 != 0 || setup == KeysSetup.V3_CROWDED) {
             return step;
         }
         boolean isBelow = step.number() % 9 == 0 && shown.length() < 6;
         String key = isBelow ? shown + setup.separator() + "a" : shown;
-        return new KeysStep(step.kind(), key, step.otherKey(), step.value(), step.number());
+        return step.as(step.kind(), key);
     }
 
     /** Half of the outages miss a write and a compaction, because three such steps would rarely follow each other. */
@@ -171,17 +189,24 @@ final class KeysModel {
             case CREATE -> subject.commit(Map.of(key, step.value(), key + step.otherKey(), "x"), false, List.of());
             case EXPIRE -> subject.expireLease();
             case PUT_CROWD -> putCrowd();
-            case DELETE_MOST_OF_CROWD -> subject.deleteRange(crowdKey(0), crowdKey(CROWD - 50));
+            case DELETE_MOST_OF_CROWD -> deleteMostOfCrowd();
             default -> throw new IllegalArgumentException(step.toString());
         }
         history.put(subject.revision(), stored());
     }
 
     private void putCrowd() {
-        if (!subject.keys().containsKey(crowdKey(CROWD - 1))) {
+        if (!subject.keys().containsKey(crowdKey(0))) {
             Map<String, String> puts = new TreeMap<>();
             IntStream.range(0, CROWD).forEach(i -> puts.put(crowdKey(i), "z"));
             subject.commit(puts, false, List.of());
+        }
+    }
+
+    private void deleteMostOfCrowd() {
+        for (int end = 1_005; end < CROWD; end += 1_005) {
+            subject.pass(Duration.ofMillis(300));
+            subject.deleteRange(crowdKey(0), crowdKey(end));
         }
     }
 
@@ -223,8 +248,6 @@ final class KeysModel {
                 if (line.state() == TreeLine.State.CLOSED) {
                     keys.expand(line.key());
                 }
-                // The request may have reached the member, but its response has not arrived.
-                subject.pass(Duration.ofMillis(step.value().startsWith("x") ? 60 : 0));
             }
             case COLLAPSE -> keys.close(line.key());
             case GO_TO -> keys.reveal(setup.path(setup.top() + step.key()));

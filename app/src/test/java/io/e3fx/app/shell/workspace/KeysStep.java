@@ -41,6 +41,9 @@ record KeysStep(Kind kind, String key, String otherKey, String value, int number
         HIDE(1),
         SHOW(1),
 
+        /** The user clicks a row, another client soon writes at or below it, and the tab is checked. */
+        RACE(5),
+
         WAIT(14),
         HOLD_RESPONSE(5),
         RELEASE(3),
@@ -48,7 +51,7 @@ record KeysStep(Kind kind, String key, String otherKey, String value, int number
         COMPACT(3),
         DISTURB_MEMBER(2),
         /** Ends all faults, and compares the tab with the cluster. */
-        CHECK(3);
+        CHECK(1);
 
         private final int weight;
 
@@ -84,6 +87,10 @@ record KeysStep(Kind kind, String key, String otherKey, String value, int number
         return IntStream.rangeClosed(0, random.nextInt(3))
                 .mapToObj(_ -> setup.separator() + segments.get(random.nextInt(segments.size())))
                 .collect(Collectors.joining());
+    }
+
+    KeysStep as(Kind otherKind, String name) {
+        return new KeysStep(otherKind, name, otherKey, value, number);
     }
 
     @Override

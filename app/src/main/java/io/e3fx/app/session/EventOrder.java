@@ -1,8 +1,8 @@
 package io.e3fx.app.session;
 
-import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -52,7 +52,7 @@ public final class EventOrder<T> {
     /** Records the next event of the watch, and returns its content. */
     public T add(Event event) {
         KeyNode node = event.node();
-        Slot slot = new Slot(node.path(), node instanceof DirectoryNode, event.isDelete(), event.isUpdate());
+        Slot slot = new Slot(node.path(), !(node instanceof KeyRow), event.isDelete(), event.isUpdate());
         Change<T> change = new Change<>(slot, event.revision(), content.apply(event));
         newestRevision = Math.max(newestRevision, event.revision());
         recent.add(change);

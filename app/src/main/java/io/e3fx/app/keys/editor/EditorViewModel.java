@@ -4,24 +4,14 @@ import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.drafts.DraftLimits;
 import io.e3fx.app.keys.drafts.UnfinishedMerge;
 import io.e3fx.app.keys.editor.EditState.Input;
-import io.e3fx.app.keys.editor.EditState.Theirs.Removal;
-import io.e3fx.app.session.EventOrder;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.value.KeyCharsets;
 import io.e3fx.client.Bytes;
-import io.e3fx.client.EtcdException;
-import io.e3fx.client.Retries;
-import io.e3fx.client.kv.KeyRange;
-import io.e3fx.client.tree.DirectoryNode;
-import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
-import io.e3fx.client.tree.KeyAccess.Lookup;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
-import io.e3fx.client.tree.Listing;
-import io.e3fx.client.tree.Markers;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.syntax.Format;
 import java.nio.charset.Charset;
@@ -34,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -48,10 +37,11 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 public final class EditorViewModel {
 
     private final KeyAccess access;
-    private final Background background;
+
+    private final EditorReads reads;
     private final DraftSaver saver;
     private final Directories directories;
-    private final EventOrder<Event> order = new EventOrder<>(0, event -> event);
+
     private final ReadOnlyObjectWrapper<EditState> state = new ReadOnlyObjectWrapper<>(EditState.initial());
 
     /** The shown key, the drafts, and the values of the open keys. */
@@ -64,7 +54,7 @@ public final class EditorViewModel {
     private final ReadOnlyObjectWrapper<Set<TreePath>> open = new ReadOnlyObjectWrapper<>(Set.of());
     private KeySource source;
     private boolean isSavingBlocked;
-    private boolean isCheckingDirectory;
+
     private Runnable typingFinisher = () -> {};
     private Charset charset = StandardCharsets.UTF_8;
     private Function<TreePath, Optional<Format>> formats = _ -> Optional.empty();
@@ -120,7 +110,7 @@ public final class EditorViewModel {
     public EditorViewModel(KeyAccess access, Background background, InstantSource clock, Directories directories) {
         this.access = access;
         this.source = new KeySource.Live(access);
-        this.background = background;
+        reads = new EditorReads(this, access, background, directories);
         saver = new DraftSaver(this, access, background, clock);
         this.directories = directories;
         state.subscribe(_ -> publishDrafts());
@@ -196,7 +186,7 @@ public final class EditorViewModel {
      * has a draft, or does not have the value that was edited.
      */
     public void moveDraft(TreePath from, TreePath to, Runnable then) {
-        request(to, () -> readLive(to), (input, _) -> {
+        reads.readOnce(to, input -> {
             finishTyping();
             boolean isFree = edited(to).draft().isEmpty() && !hasDraftInOtherPage.test(to);
             if (isFree
@@ -333,7 +323,7 @@ public final class EditorViewModel {
         leaveShown();
         keys.values().removeIf(edited -> edited.draft().isEmpty());
         source = next;
-        order.skipTo(0);
+        reads.setSource(next);
         show(state.get().path());
     }
 
@@ -342,7 +332,7 @@ public final class EditorViewModel {
             if (!isPast() && edited(key).draft().isPresent()) {
                 readUnderDraft(key, () -> {});
             } else {
-                read(key);
+                reads.read(key);
             }
         });
     }
@@ -511,161 +501,18 @@ public final class EditorViewModel {
 
     /** Applies watch updates. */
     public void accept(List<WatchUpdate> updates) {
-        for (WatchUpdate update : updates) {
-            switch (update) {
-                case WatchUpdate.Changed(Event event) -> {
-                    var _ = order.add(event);
-                    List.copyOf(keys.keySet()).forEach(key -> apply(key, event));
-                }
-                case WatchUpdate.Reload(long revision) -> {
-                    order.skipTo(revision);
-                    reload();
-                }
-                case WatchUpdate.Narrowed narrowed -> reloadIfUnwatched(narrowed);
-                case WatchUpdate.CatchingUp _, WatchUpdate.Live _, WatchUpdate.Stale _ -> {}
-            }
-        }
+        updates.forEach(update -> reads.accept(update, keys.keySet()));
     }
 
     /** Follows the tree if the shown name has become a directory, or has ceased to be one. */
     public void followTree() {
         showKnownDirectory();
-        if (!(state.get() instanceof EditState.Viewing(DirectoryNode shown, var _)) || isCheckingDirectory) {
-            return;
-        }
-        TreePath path = shown.path();
-        if (directories.known(path).isEmpty() && !directories.isRequested(path)) {
-            isCheckingDirectory = true;
-            readFromSource(path, Optional.of(Removal.DELETED), () -> isCheckingDirectory = false);
-        }
-    }
-
-    /** Reloads a directory, whose contents a narrowed watch does not cover, or a key that changes too fast for it. */
-    private void reloadIfUnwatched(WatchUpdate.Narrowed narrowed) {
-        boolean isDirectory =
-                state.get().shown().filter(node -> !(node instanceof KeyRow)).isPresent();
-        boolean isDropped = state.get()
-                .path()
-                .filter(path -> narrowed.dropped().contains(KeyRange.of(path.key())))
-                .isPresent();
-        if (!isPast() && (isDirectory || isDropped)) {
-            reload();
-        }
-    }
-
-    private void apply(TreePath key, Event event) {
-        if (!concerns(event, key)) {
-            return;
-        }
-        KeyNode node = event.storedNode();
-        if (event.isDelete()) {
-            handle(
-                    key,
-                    new Input.ServerRemoved(
-                            key, event.revision(), event.isExpiry() ? Removal.EXPIRED : Removal.DELETED));
-        } else {
-            handle(key, new Input.ServerChanged(isFlat() ? Markers.node(key, node.stored()) : node.withPath(key)));
-        }
-    }
-
-    private boolean isFlat() {
-        return access.revisions().isPresent();
-    }
-
-    /** Whether the event affects what the editor has for the path. A v3 directory follows the tree instead. */
-    private boolean concerns(Event event, TreePath key) {
-        TreePath changed = event.node().path();
-        if (event.node() instanceof DirectoryNode && event.isDelete()) {
-            return key.isAtOrBelow(changed);
-        }
-        if (!key.bytes().equals(changed.bytes())) {
-            return false;
-        }
-        boolean isDirectory = edited(key).state() instanceof EditState.Viewing(DirectoryNode _, var _);
-        return !isDirectory || key.isOwnKey() || !isFlat();
-    }
-
-    /**
-     * Reads the key. A directory is taken from the tree if possible, because a request would fetch all its children.
-     */
-    private void read(TreePath key) {
-        directories
-                .known(key)
-                .ifPresentOrElse(
-                        directory -> handleShown(new Input.Read(directory)),
-                        () -> readFromSource(key, Optional.empty(), () -> {}));
-    }
-
-    /**
-     * Reads a key or directory from the displayed source.
-     *
-     * @param removal why it is missing, if it is
-     */
-    private void readFromSource(TreePath key, Optional<Removal> removal, Runnable ended) {
-        KeySource from = source;
-        EventOrder<Event>.Read changes = order.beginSingle(key);
-        request(key, () -> from.keys().lookUp(key, Listing.NONE), (read, revision) -> {
-            changes.end();
-            ended.run();
-            // A gap in the watch, or another source, has started another read.
-            if (changes.hasGap()) {
-                return;
-            }
-            Input input = read instanceof Input.NotFound && removal.isPresent()
-                    ? new Input.ServerRemoved(key, revision, removal.get())
-                    : read;
-            if (isPast()) {
-                handleShown(input);
-            } else {
-                handleRead(key, input, changes, revision);
-            }
-            if (state.get() instanceof EditState.Viewing(DirectoryNode shown, var _)) {
-                directories.load(shown.path());
-            }
-        });
-    }
-
-    private void handleRead(TreePath key, Input input, EventOrder<Event>.Read changes, long revision) {
-        handle(key, input);
-        changes.after(revision).forEach(event -> apply(key, event));
-        if (changes.isBehind(revision)) {
-            background.mailbox().postAfter(EventOrder.RETRY_PAUSE, () -> {
-                if (isShown(key)) {
-                    reload();
-                }
-            });
-        }
+        reads.checkShownDirectory();
     }
 
     /** Reads the live version of a key that has a draft, and then runs {@code then}, also after a failure. */
     void readUnderDraft(TreePath key, Runnable then) {
-        EventOrder<Event>.Read changes = order.beginSingle(key);
-        request(key, () -> readLive(key), (input, revision) -> {
-            changes.end();
-            if (changes.hasGap() && !(input instanceof Input.NotRead)) {
-                readUnderDraft(key, then);
-                return;
-            }
-            handleRead(key, input, changes, revision);
-            then.run();
-        });
-    }
-
-    /** Reads the key even if a directory has its name. The revision of this read is not known. */
-    private Lookup readLive(TreePath key) throws EtcdException, InterruptedException {
-        return new Lookup(access.getAt(key), 0);
-    }
-
-    /** Passes on the result of a read, and its revision. */
-    private void request(TreePath key, Retries.Call<Lookup> read, BiConsumer<Input, Long> done) {
-        var _ = background.request(
-                read,
-                found -> done.accept(
-                        found.node()
-                                .<Input>map(node -> new Input.Read(node.withPath(key)))
-                                .orElseGet(() -> new Input.NotFound(key)),
-                        found.revision()),
-                failure -> done.accept(new Input.NotRead(key, failure), 0L));
+        reads.readUnderDraft(key, then);
     }
 
     /**
@@ -708,7 +555,7 @@ public final class EditorViewModel {
         return edited(key).isMerged();
     }
 
-    private void handleShown(Input input) {
+    void handleShown(Input input) {
         boolean wasLoading = state.get() instanceof EditState.Loading;
         setShown(edited -> edited.next(input));
         showKnownDirectory();

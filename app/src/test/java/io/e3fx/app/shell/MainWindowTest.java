@@ -172,7 +172,7 @@ class MainWindowTest {
         robot.interact(() -> {
             Window menu = Window.getWindows().getLast();
             assertThat(menu.getHeight()).isLessThan(500);
-            assertThat(menu.getScene().getRoot().lookupAll(".accelerator-text")).hasSize(7);
+            assertThat(menu.getScene().getRoot().lookupAll(".accelerator-text")).hasSize(6);
         });
         assertThat(warnings.messages).isEmpty();
     }

@@ -58,6 +58,8 @@ class OutageTasksTest extends KitWindow {
                         + lost.getLast().name())
                 .doesNotContain("root", LAST_FAILURE);
 
+        assertThat(driver.showsPartly("root role")).isFalse();
+
         lost.forEach(TestMember::start);
         driver.advance(Duration.ofSeconds(20));
         driver.expect("the recovery", () -> driver.shows("Healthy") && driver.shows("Live"));

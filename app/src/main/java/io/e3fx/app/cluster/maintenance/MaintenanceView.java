@@ -112,7 +112,7 @@ public final class MaintenanceView extends HBox {
         disabled.forEach((action, isDisabled) ->
                 isDisabled.set(denial.isPresent() || !model.isPossible(action) || (isReadOnly && !action.isRead())));
         restriction.setText(
-                denial.orElse(model.members().isDenied() ? ui.text("denied") : isReadOnly ? ui.text("readOnly") : ""));
+                denial.orElse(model.members().lacksRole() ? ui.text("denied") : isReadOnly ? ui.text("readOnly") : ""));
         Optional<Progress> progress = model.progressProperty().get();
         boolean hasSteps = progress.filter(now -> now.action().hasSteps()).isPresent();
         Nodes.show(bar, hasSteps);

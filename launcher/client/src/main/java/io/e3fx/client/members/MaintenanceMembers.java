@@ -35,6 +35,11 @@ public record MaintenanceMembers(ObservedCluster cluster) {
                         member.observedState().isUp() && member.status().isEmpty());
     }
 
+    /** Whether the user's roles are why the status is denied, rather than a login that is not possible. */
+    public boolean lacksRole() {
+        return isDenied() && !cluster.isAnonymous();
+    }
+
     public List<Alarm> alarms() {
         return cluster.members().stream()
                 .flatMap(member -> member.status().stream())

@@ -103,7 +103,7 @@ class ModelRules {
             // OutgoingFiles is exempt, because it creates a folder on disk when a directory is dragged out of the app.
             .and(not(named("OutgoingFiles")))
             // These classes are exempt, because they display a node of the key tree, which may be a directory.
-            .and(not(named("CenterPane|DetailsView|CopyCommands|MemberComparisonViewModel")))
+            .and(not(named("DetailsView|CopyCommands|MemberComparisonViewModel")))
             .and(not(named("DeleteDialog|PlanPane|ChangedDialog|EntryPane")))
             .should()
             .dependOnClassesThat()

@@ -93,13 +93,11 @@ record AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix) {
     private Children applyV2(Children rows, KeyTree.Change change) {
         TreePath path = change.key();
         TreeEntry entry = change.entry();
-        if (isNewer(rows.find(path), change)) {
-            return rows;
-        }
+        boolean hasNewerRow = isNewer(rows.find(path), change);
         if (change.isRemoval()) {
-            return withoutContents(rows.minus(path), change);
+            return withoutContents(hasNewerRow ? rows : rows.minus(path), change);
         }
-        if (directory.isAtOrBelow(path)) {
+        if (hasNewerRow || directory.isAtOrBelow(path)) {
             return rows;
         }
         boolean isRow = !entry.isDirectory() || entry.expiration().isPresent();

@@ -17,7 +17,6 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Slot;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
@@ -261,8 +260,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
 
     private void showSelection(EditState state) {
         Optional<TreePath> path = state.path();
-        boolean isGone = state instanceof EditState.Gone || state instanceof EditState.Unreadable;
-        boolean isDirectory = !isGone && path.map(cluster::isDirectory).orElse(false);
+
         int added =
                 state instanceof EditState.Gone gone ? cluster.keys().marks().addedBelow(gone.key()) : 0;
         if (added > 0) {
@@ -272,9 +270,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
                     texts.get("past.added", added, path.orElseThrow()));
             content.show(addedLater);
             hasDetails.set(false);
-        } else if (state.typed().isEmpty()
-                && (isDirectory
-                        || state.shown().filter(DirectoryNode.class::isInstance).isPresent())) {
+        } else if (cluster.showsTable(state)) {
             directory.show(path.orElse(TreePath.ROOT));
             boolean hadFocus = editor.isFocusWithin();
             content.show(directory);

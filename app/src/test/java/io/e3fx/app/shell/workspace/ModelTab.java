@@ -21,7 +21,6 @@ import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
-import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.run.JournalFolder;
 import java.nio.file.Path;
@@ -92,9 +91,7 @@ final class ModelTab implements AutoCloseable {
     }
 
     private void show(EditState state) {
-        boolean isGone = state instanceof EditState.Gone || state instanceof EditState.Unreadable;
-        showsTable = (!isGone && state.path().filter(cluster::isDirectory).isPresent())
-                || state.shown().orElse(null) instanceof DirectoryNode;
+        showsTable = cluster.showsTable(state);
         if (showsTable) {
             keys.loader().ensureLoaded(state.path().orElseThrow());
             if (!tableDirectory.equals(state.path())) {

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A fake for Raft. Elections are instant. Commits are instant too, as long as a majority is connected. The
@@ -38,6 +39,9 @@ final class ReplicatedLog implements Consensus {
 
     /** The default request timeout of etcd and of our members. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(7);
+
+    /** A state skips a batch that is older than its last one. All logs share this, because a twin's state can be restored. */
+    private static final AtomicLong SEQUENCE = new AtomicLong();
 
     private static final Duration TICK = Duration.ofMillis(500);
 
@@ -105,7 +109,7 @@ final class ReplicatedLog implements Consensus {
     @SuppressWarnings("unchecked") // The batch has one command, so its only outcome has type R.
     private <R> Committed<R> append(Command<R> command) {
         long raftIndex = committed.raftIndex() + 1;
-        Batch batch = new Batch(origin, raftIndex, List.of(command));
+        Batch batch = new Batch(origin, SEQUENCE.incrementAndGet(), List.of(command));
         State.BatchTransition step = committed.state().apply(batch);
         committed = new Applied(step.next(), raftIndex, leadership.raftTerm());
         Entry entry = new Entry(committed, StateListener.Changes.of(batch.commands(), step.outcomes(), step.applied()));

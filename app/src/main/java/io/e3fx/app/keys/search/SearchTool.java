@@ -95,7 +95,7 @@ public final class SearchTool {
         separator = cluster.session().access().separator();
         model = new SearchViewModel(
                 cluster::source,
-                keys.treeProperty()::get,
+                keys::upToDateTree,
                 page.context().choices()::encryption,
                 separator,
                 page.context().background());

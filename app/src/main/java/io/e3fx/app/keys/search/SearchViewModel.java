@@ -107,9 +107,6 @@ final class SearchViewModel implements AutoCloseable {
     private long openedRevision;
     private boolean isWatching = true;
 
-    /** Whether the loaded directories may lack keys, because the watch does not cover them. */
-    private boolean isNarrowed;
-
     private boolean isOutdated;
     private boolean isRematching;
     private List<Long> shownLeases = List.of();
@@ -242,7 +239,7 @@ final class SearchViewModel implements AutoCloseable {
     private void start(SearchInput input, Query query, Optional<Bytes> prefix, Trigger trigger) {
         Search next = new Search(query, input.directory(), prefix, () -> progress.add(true));
         KeyAccess keys = source.get().keys();
-        KeyTree known = isNarrowed && !source.get().isPast() ? KeyTree.empty(Optional.empty()) : tree.get();
+        KeyTree known = tree.get();
         // Path completion does not use the cache, so it must not replace it.
         Optional<NameCache> cache = prefix.isPresent() ? Optional.empty() : Optional.of(cache(next.range()));
         long maxKeys = trigger == Trigger.MORE ? Long.MAX_VALUE : Search.FIRST_KEYS;
@@ -315,14 +312,14 @@ final class SearchViewModel implements AutoCloseable {
             switch (update) {
                 case WatchUpdate.Live live -> {
                     isWatching = true;
-                    isNarrowed = false;
+
                     if (openedRevision == 0) {
                         opened(live.etcdIndex());
                     }
                 }
                 case WatchUpdate.Stale _, WatchUpdate.CatchingUp _, WatchUpdate.Narrowed _ -> {
                     isWatching = false;
-                    isNarrowed |= update instanceof WatchUpdate.Narrowed;
+
                     missedChanges();
                 }
                 case WatchUpdate.Reload _ -> missedChanges();

@@ -475,6 +475,12 @@ public final class KeyTreeViewModel {
         return isNarrowed ? KeyTree.empty(Optional.empty()) : tree.get();
     }
 
+    /** The loaded directories, or none if they may be outdated. */
+    public KeyTree upToDateTree() {
+        boolean isUpToDate = loader.freshnessProperty().get() == Freshness.CURRENT;
+        return isUpToDate ? currentTree() : KeyTree.empty(Optional.empty());
+    }
+
     /** Applies watch updates in order, with one UI update for all their events. */
     public void accept(List<WatchUpdate> updates) {
         List<Event> events = new ArrayList<>();

@@ -222,7 +222,9 @@ public final class TreeLoader {
 
     /** The start directory keeps its line, and the key of its name stays a row of it. */
     private boolean mayVanish(TreePath directory) {
-        return !top.isAtOrBelow(directory) && tree.get().isDirectory(directory);
+        boolean isShown = tree.get().isDirectory(directory)
+                || tree.get().listed(directory).isPresent();
+        return isShown && !top.isAtOrBelow(directory);
     }
 
     private void emptied(EmptiedDirectories.Emptied result, List<KeyTree.Change> later) {

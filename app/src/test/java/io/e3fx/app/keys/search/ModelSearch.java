@@ -29,7 +29,7 @@ public final class ModelSearch {
         this.cluster = cluster;
         model = new SearchViewModel(
                 cluster::source,
-                cluster.keys().treeProperty()::get,
+                cluster.keys()::upToDateTree,
                 () -> EncryptionKeys.NONE,
                 cluster.session().access().separator(),
                 background);

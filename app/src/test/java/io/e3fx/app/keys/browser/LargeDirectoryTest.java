@@ -46,6 +46,8 @@ class LargeDirectoryTest extends KitWindow {
 
         Path file = home.resolve("big.json");
         driver.robot().interact(() -> driver.workspace().run(AppCommand.EXPORT));
+        driver.expect("the skipped keys", () -> driver.showsPartly("12,000 keys with a lease or TTL are skipped"));
+        driver.click("#export-leased");
         driver.expect("the keys", () -> driver.showsPartly("12,000 keys. Read at revision "));
         driver.robot()
                 .interact(() -> driver.robot()

@@ -71,7 +71,7 @@ class ArchitectureTest {
             members: . cluster maintenance transport
             tls: . transport
             transport:
-            tree: . kv
+            tree: . kv transport
             v2: . admin auth cluster http kv transport tree
             v3: . auth cluster http kv lease maintenance transport tree v3.kv v3.range v3.rpc v3.tree
             v3.kv: . http kv lease transport tree v3.range v3.rpc

@@ -57,10 +57,10 @@
     <jspecify.version>1.0.1</jspecify.version>
     <jsvg.version>2.2.0</jsvg.version>
     <junit.version>5.14.5</junit.version>
-    <kubernetes-proto.version>27.0.1</kubernetes-proto.version>
+    <kubernetes-proto.version>28.0.0</kubernetes-proto.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.37.1</protobuf.version>

@@ -132,9 +132,7 @@ final class ReplacementProof {
             if (!old.mayBecome(now) || !isLiteral) {
                 return disproven(literal, new Doubt.Misread(format));
             }
-            // A string has a reader of its own, as a URL does, so the rule applies to it as to a value.
-            if (expected.special().isEmpty()
-                    || doubts(old.text(), expected.text(), expected).isEmpty()) {
+            if (isProvenInside(old.text(), expected)) {
                 provenCount += expected.count();
             }
         }
@@ -146,6 +144,16 @@ final class ReplacementProof {
             return List.of(new Doubt.Characters(List.of(BACKSLASH)));
         }
         return List.of();
+    }
+
+    /** A string with punctuation, such as a URL, has a reader of its own, so the rule applies to it as to a value. */
+    private boolean isProvenInside(String old, Literal expected) {
+        boolean isAmongWords =
+                !isExpression && expected.rest().strip().codePoints().allMatch(c -> c == ' ' || isInWord(c));
+        if (expected.special().isEmpty() || isAmongWords) {
+            return true;
+        }
+        return doubts(old, expected.text(), expected).isEmpty();
     }
 
     /** Lines of {@code key: value} without nesting are properties too, in which a backslash starts an escape. */
@@ -198,9 +206,13 @@ final class ReplacementProof {
         return new Literal(replaced + tail, count, rest + tail, List.copyOf(special));
     }
 
+    private static boolean isInWord(int c) {
+        return Character.isAlphabetic(c) || Character.isDigit(c) || ".-_".indexOf(c) >= 0;
+    }
+
     /** Judges a character of the new text, which follows {@code before}. */
     private static boolean needsProof(int c, String added, StringBuilder before) {
-        if (Character.isAlphabetic(c) || Character.isDigit(c) || ".-_".indexOf(c) >= 0) {
+        if (isInWord(c)) {
             return false;
         }
         boolean isProse = c == ' ' ? added.strip().equals(added) : c > '~' && !Excerpts.isInvisible(c);

@@ -188,9 +188,18 @@ final class ViewsRun implements AutoCloseable {
                 case ISOLATED -> "isolated";
                 case KILLED, PAUSED -> "silent";
             };
-            lines.add((node.isLearner() ? "learner " : "voter ") + node.id() + " " + state);
+            lines.add(memberLine(node.id(), node.isLearner(), state));
         }
         return lines.stream().sorted().toList();
+    }
+
+    /** With authentication, an isolated learner answers neither a token's request nor a guest's, so it may seem silent. */
+    private String memberLine(String id, boolean isLearner, String state) {
+        if (!isLearner) {
+            return "voter " + id + " " + state;
+        }
+        boolean maySeemSilent = state.equals("isolated") && accounts.lines().contains("auth true");
+        return "learner " + id + " " + (maySeemSilent ? "silent" : state);
     }
 
     private List<String> shown() {
@@ -205,7 +214,7 @@ final class ViewsRun implements AutoCloseable {
                 case DOWN, UNREACHABLE, UNSTARTED -> "silent";
                 case ROLE_UNKNOWN, LEADERLESS -> member.observedState().name();
             };
-            lines.add((member.isLearner() ? "learner " : "voter ") + member.id() + " " + state);
+            lines.add(memberLine(member.id(), member.isLearner(), state));
         }
         return lines.stream().sorted().toList();
     }

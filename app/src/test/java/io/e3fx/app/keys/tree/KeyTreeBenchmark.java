@@ -22,7 +22,6 @@ import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.client.v2.V2Names;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -63,11 +62,7 @@ class KeyTreeBenchmark {
     private final FxMailbox mailbox = FxMailbox.onPulse();
     private final GeneratedKeys keys = new GeneratedKeys();
     private final KeyTreeViewModel model = new KeyTreeViewModel(
-            TreePath.ROOT,
-            Optional.of(V2Names.HIDDEN_PREFIX),
-            keys,
-            new Background(executor, mailbox),
-            Object::toString);
+            TreePath.ROOT, Optional.empty(), keys, new Background(executor, mailbox), Object::toString);
     private long lastIndex = 10_000_000;
     private KeyTreeView view;
     private DirectoryView table;

@@ -3,6 +3,7 @@ package io.e3fx.app.session.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.kv.EventType;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
@@ -71,7 +72,7 @@ class DeletionCollectorTest {
 
     private void delete(long revision, String... keys) {
         for (String key : keys) {
-            collector.accept(Event.delete(node(key, revision), Optional.of(node(key, 1))));
+            collector.accept(new Event(EventType.DELETE, "delete", node(key, revision), Optional.of(node(key, 1))));
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
+import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.KeyHistory;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
@@ -87,7 +88,7 @@ class PastKeysTest {
 
     private void deleted(String key, long index) {
         KeyRow gone = new KeyRow(TreePath.of(key), Optional.empty(), Optional.empty(), Optional.empty(), index, 0);
-        history.add(Event.delete(gone, Optional.of(node(key, "v", index - 1))));
+        history.add(new Event(EventType.DELETE, "delete", gone, Optional.of(node(key, "v", index - 1))));
     }
 
     private static KeyRow node(String key, String value, long index) {

@@ -12,6 +12,7 @@ import io.e3fx.client.RolledBackException;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.connect.ClusterClients;
+import io.e3fx.client.kv.EventType;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -148,7 +149,7 @@ class RollbackDetectionTest {
         LastPut lastPut = new LastPut();
 
         lastPut.record(Event.create(row));
-        lastPut.record(Event.delete(row, Optional.empty()));
+        lastPut.record(new Event(EventType.DELETE, "delete", row, Optional.empty()));
 
         var history = cluster.otherClient(ApiVersion.V3).keys().revisions().orElseThrow();
         assertThat(lastPut.lostRevision(history)).isEmpty();

@@ -112,7 +112,7 @@ class ReplacementTest {
                     {"pw":"old"}                | old         | a"b\\&     | ``
                     \uFEFF{"pw":"old"}          | old         | a&b        | ``
                     "old"                       | old         | a"b        | ``
-                    {"note":"ask old first"}    | old         | R&D        | &
+                    {"note":"ask old first"}    | old         | R&D        | ``
                     {"url":"pg://app:old@db"}   | old         | a@b        | @
                     {"in":"{\\"pw\\":\\"old\\"}"} | old       | a@b        | ``
                     {"a":"Hi, old!","u":"h://a"} | old        | Acme Corp™ | ``

@@ -30,10 +30,6 @@ public record Event(EventType type, String label, KeyNode node, Optional<KeyNode
         return new Event(EventType.PUT, "set", node, prevNode);
     }
 
-    public static Event delete(KeyNode node, Optional<KeyNode> prevNode) {
-        return new Event(EventType.DELETE, "delete", node, prevNode);
-    }
-
     public long revision() {
         return node.modRevision();
     }

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * gets a leading apostrophe, which is removed on import. Binary values are base64-encoded and marked in the encoding
  * column. Stateless.
  */
-final class CsvFile implements KeyFormat {
+final class CsvFile implements FormatDefinition {
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
     private static final String BASE64 = "base64";

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * Reads and writes keys as variables in a {@code .env} file, which a shell and docker compose read alike. A value with
  * metacharacters is single-quoted if it can be, and otherwise double-quoted and escaped. Stateless.
  */
-final class EnvFile implements KeyFormat {
+final class EnvFile implements FormatDefinition {
 
     private static final Pattern SAFE = Pattern.compile("[\\w./:@%+,-]*");
 

@@ -143,7 +143,7 @@ public record Export(
     void write(Writer out, BooleanSupplier shouldStop, IntConsumer progress) throws IOException {
         Iterable<FileEntry> some = until(shouldStop, progress, Spool.Item::entry);
         Iterable<Spool.Item<FileEntry>> nested = until(shouldStop, progress, item -> item);
-        format.definition().write(new KeyFormat.Output(some, nested, top, separator), out);
+        format.definition().write(new FormatDefinition.Output(some, nested, top, separator), out);
     }
 
     private <T> Iterable<T> until(

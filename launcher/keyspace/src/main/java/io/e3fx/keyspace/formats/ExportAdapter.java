@@ -4,7 +4,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.disk.Spool;
 import io.e3fx.keyspace.formats.FileContents.Naming;
-import io.e3fx.keyspace.formats.KeyFormat.Trait;
+import io.e3fx.keyspace.formats.FormatDefinition.Trait;
 import io.e3fx.keyspace.syntax.Formats;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

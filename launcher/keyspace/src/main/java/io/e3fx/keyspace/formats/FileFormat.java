@@ -1,6 +1,6 @@
 package io.e3fx.keyspace.formats;
 
-import io.e3fx.keyspace.formats.KeyFormat.Trait;
+import io.e3fx.keyspace.formats.FormatDefinition.Trait;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,13 +22,13 @@ public enum FileFormat {
     FOLDER(new KeyFolder()),
     KUBERNETES(new ManifestFile());
 
-    private final KeyFormat definition;
+    private final FormatDefinition definition;
 
-    FileFormat(KeyFormat definition) {
+    FileFormat(FormatDefinition definition) {
         this.definition = definition;
     }
 
-    KeyFormat definition() {
+    FormatDefinition definition() {
         return definition;
     }
 

@@ -17,7 +17,7 @@ import tools.jackson.core.util.DefaultPrettyPrinter;
 import tools.jackson.core.util.Separators;
 
 /** Nested JSON, flat JSON, and the output of {@code etcdctl get -w json}. They share one reader. Stateless. */
-abstract class JsonFile implements KeyFormat {
+abstract class JsonFile implements FormatDefinition {
 
     /** After a failure, Jackson must not close the open brackets, or a part of the keys would look complete. */
     private static final JsonFactory FACTORY =

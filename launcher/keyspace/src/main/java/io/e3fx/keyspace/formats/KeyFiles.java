@@ -149,17 +149,17 @@ public final class KeyFiles {
         }
     }
 
-    static void parse(TextFile text, KeyFormat format, char separator, EntryCollector entries)
+    static void parse(TextFile text, FormatDefinition format, char separator, EntryCollector entries)
             throws IOException, InvalidFileException {
         entries.beginFile(text.length());
-        boolean isLineBased = format.traits().contains(KeyFormat.Trait.LINES);
+        boolean isLineBased = format.traits().contains(FormatDefinition.Trait.LINES);
         if (!isLineBased && text.isBlank()) {
             throw new InvalidFileException(Fault.EMPTY_FILE);
         }
         if (!isLineBased && text.startsWith('`')) {
             throw new InvalidFileException(Fault.CODE_FENCE);
         }
-        if (!format.traits().contains(KeyFormat.Trait.DOCUMENTS)) {
+        if (!format.traits().contains(FormatDefinition.Trait.DOCUMENTS)) {
             entries.options().requireDocuments(1);
         }
         format.read(text, separator, entries);

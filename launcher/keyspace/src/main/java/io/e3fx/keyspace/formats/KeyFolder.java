@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A folder with a file for each key. {@link KeyFiles} reads it, and {@link Export} creates it. Stateless. */
-final class KeyFolder implements KeyFormat {
+final class KeyFolder implements FormatDefinition {
     @Override
     public String name() {
         return "folder";

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Kubernetes objects for {@code kubectl apply}. The value of each entry is a YAML document. Stateless. */
-final class ManifestFile implements KeyFormat {
+final class ManifestFile implements FormatDefinition {
     @Override
     public String name() {
         return "kubernetes";

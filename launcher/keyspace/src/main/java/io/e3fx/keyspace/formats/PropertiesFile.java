@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Reads and writes keys as a Java properties file, using the JDK's implementation. Stateless. */
-final class PropertiesFile implements KeyFormat {
+final class PropertiesFile implements FormatDefinition {
 
     private static final Pattern NO_ENTRY = Pattern.compile("[ \\t\\f]*+([#!].*)?", Pattern.DOTALL);
 

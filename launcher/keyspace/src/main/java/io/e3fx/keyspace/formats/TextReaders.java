@@ -6,9 +6,9 @@ import static io.e3fx.keyspace.formats.TextFormat.PROPERTIES;
 import static io.e3fx.keyspace.formats.TextFormat.YAML;
 
 import io.e3fx.keyspace.disk.Spool;
+import io.e3fx.keyspace.formats.FormatDefinition.Claim;
+import io.e3fx.keyspace.formats.FormatDefinition.Sample;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
-import io.e3fx.keyspace.formats.KeyFormat.Claim;
-import io.e3fx.keyspace.formats.KeyFormat.Sample;
 import io.e3fx.keyspace.formats.Readings.Reading;
 import io.e3fx.keyspace.syntax.Format;
 import java.io.IOException;
@@ -100,7 +100,7 @@ public final class TextReaders {
         }
     }
 
-    private static KeyFormat definition(TextFormat format) {
+    private static FormatDefinition definition(TextFormat format) {
         return format.fileFormat().orElseThrow().definition();
     }
 

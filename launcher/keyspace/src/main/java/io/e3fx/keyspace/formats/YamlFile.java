@@ -35,7 +35,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  * Writes keys as nested YAML mappings. Values are quoted or written as block scalars, so that every YAML version reads
  * {@code no} and {@code 0123} as strings. Stateless.
  */
-final class YamlFile implements KeyFormat {
+final class YamlFile implements FormatDefinition {
 
     /** Matches names that need no quotes. Excludes YAML keywords. */
     private static final Pattern PLAIN_NAME =

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** A format of files with keys: its name, its reader and its writer. {@link FileFormat} lists them. Stateless. */
-interface KeyFormat {
+interface FormatDefinition {
 
     enum Trait {
         TTLS,

@@ -36,11 +36,12 @@ public record SettingsDialogs(
     public void showAll() {
         ClusterSettings stored = cluster.state().settings();
         int members = cluster.state().members().size();
-        Input before = new Input(
-                stored.memory(),
-                stored.memberFlags(),
-                cluster.state().endpoints().getFirst().port(),
-                ClusterSpec.ANY);
+        int currentPort = cluster.state().endpoints().getFirst().port();
+        int preferredPort = cluster.state()
+                .status()
+                .map(status -> status.layout().firstPort())
+                .orElse(currentPort);
+        Input before = new Input(stored.memory(), stored.memberFlags(), preferredPort, ClusterSpec.ANY);
         PortField port = new PortField(OptionalInt.of(before.firstPort()), texts);
         MemoryField memory = new MemoryField(before.memory(), texts);
         FlagsField flags = new FlagsField(before.flags(), texts);
@@ -49,6 +50,7 @@ public record SettingsDialogs(
                 .add(memory)
                 .add(flags)
                 .add(port)
+                .paragraph(temporaryPortHint(currentPort, preferredPort))
                 .paragraph(moveHint())
                 .add(share)
                 .require(port.input(), () -> port.value(members).isPresent(), port.problem(members))
@@ -72,7 +74,7 @@ public record SettingsDialogs(
                 return;
             }
             checking.run(
-                    () -> check(input, before.firstPort()),
+                    () -> check(input, List.of(preferredPort, currentPort)),
                     store -> configure(changes(before, input), store, done),
                     problem -> done.accept(Optional.of(problem)));
         });
@@ -104,14 +106,22 @@ public record SettingsDialogs(
     }
 
     /** Runs before the members stop, so that a typing error interrupts no client. */
-    private ClusterControl.Work check(Input input, int currentPort) throws ClusterException, InterruptedException {
+    private ClusterControl.Work check(Input input, List<Integer> ownPorts)
+            throws ClusterException, InterruptedException {
         KnownCluster known = new KnownCluster(cluster.folder());
         var _ = ExtraFlags.check(input.flags());
         MemberQuota.of(input.memory(), input.flags()).requireKeepsData(known);
-        if (input.firstPort() != currentPort) {
+        if (!ownPorts.contains(input.firstPort())) {
             ClusterMove.check(known, input.firstPort());
         }
         return () -> known.configure(input.memory(), input.flags(), input.firstPort(), input.access());
+    }
+
+    private String temporaryPortHint(int currentPort, int preferredPort) {
+        if (currentPort == preferredPort) {
+            return "";
+        }
+        return texts.get("clusterPort.temporary", Integer.toString(currentPort), Integer.toString(preferredPort));
     }
 
     private String moveHint() {

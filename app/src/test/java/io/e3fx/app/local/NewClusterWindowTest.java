@@ -10,11 +10,19 @@ import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.ports.PortReservation;
+import io.e3fx.launcher.cluster.spec.ClusterRecord;
+import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.MemberMemory;
+import io.e3fx.launcher.cluster.spec.MemberPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 class NewClusterWindowTest extends KitWindow {
@@ -71,6 +79,25 @@ class NewClusterWindowTest extends KitWindow {
             driver.expect("the new ports", () -> driver.shows("127.0.0.1:" + first));
             assertThat(cluster.readStatus().layout().endpoints().get(1).port()).isEqualTo(first + 10);
         }
+    }
+
+    @Test
+    void savingAnotherSettingLeavesATemporaryPortTemporary() throws Throwable {
+        ClusterFiles files = new ClusterFiles(new ClusterHome(home).folder("demo"));
+        Files.createDirectories(files.folder());
+        ClusterRecord.Entry shifted = new ClusterRecord.Entry(
+                "etcd1", new MemberPorts(4011, 4002), 4001, MemberLayout.Origin.INITIAL, Optional.empty());
+        files.save(new ClusterRecord(List.of(shifted), OptionalInt.empty(), ClusterSettings.NONE));
+        restart(() -> {});
+        driver.click("#menu-local-demo");
+        driver.click("#settings-local-demo");
+        driver.enter("#cluster-memory", "512m");
+        boolean namesBothPorts = driver.showsPartly("uses port 4011 until port 4001 is free");
+        driver.click("#dialog-action");
+
+        assertThat(files.requireRecord().settings().memory()).contains(MemberMemory.parse("512m"));
+        assertThat(files.requireRecord().members()).containsExactly(shifted);
+        assertThat(namesBothPorts).isTrue();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Revisions;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
@@ -196,8 +197,14 @@ record ClusterOpening(
             Seeding.begin(target, spec);
             Files.deleteIfExists(secrets(target.folder(), cluster).authMarker());
             Files.deleteIfExists(target.initialSnapshot());
+            Files.deleteIfExists(target.backupHistoryMarker());
             if (spec.snapshot().isPresent()) {
                 spec.snapshot().get().copyTo(target.initialSnapshot());
+                if (revisions.equals(Revisions.NONE)) {
+                    AtomicFile.write(
+                            target.backupHistoryMarker(),
+                            "While this file exists, the members compact their history only near the quota.\n");
+                }
             }
             InitialRevisions.save(revisions, target);
             target.save(cluster);

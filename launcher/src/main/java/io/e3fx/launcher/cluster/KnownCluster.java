@@ -334,7 +334,8 @@ public final class KnownCluster {
      * Stores the members' heap size, flags, ports and client address for the next start of a stopped cluster.
      *
      * @param memory empty for the default
-     * @param firstPort the first member's current client port, which it then keeps, or the port of a {@link ClusterMove}
+     * @param firstPort the first member's preferred client port, which changes no port; its temporary one, which it then
+     *     keeps; or the port of a {@link ClusterMove}
      * @param access the requested {@code --listen} and {@code --auth}; without an address, both stay as they are
      * @throws ClusterException if the cluster does not exist, is running, a flag is invalid, or its file cannot be written
      */
@@ -349,7 +350,9 @@ public final class KnownCluster {
             ClusterRecord changed = record.with(
                     record.settings().withMemory(memory).changedBy(interim.withMemberFlags(Optional.of(flags))));
             ClusterRecord.Entry first = changed.members().getFirst();
-            if (first.ports().clientPort() == firstPort) {
+            if (first.preferredClientPort() == firstPort) {
+                files.save(changed);
+            } else if (first.ports().clientPort() == firstPort) {
                 files.save(changed.with(first.preferringCurrentPort()));
             } else {
                 ClusterMove.save(files, changed, firstPort);
@@ -484,6 +487,11 @@ public final class KnownCluster {
         } catch (ClusterException _) {
             return Optional.empty();
         }
+    }
+
+    /** Whether the data began with a backup's history. A backup that is restored after a reset loses it. */
+    public boolean hasBackupHistory() {
+        return Files.exists(files.backupHistoryMarker());
     }
 
     /** Returns the setting "Keep running when the app quits"; empty if it was never set, or cannot be read. */

@@ -45,7 +45,8 @@ public record NodeCommand(List<String> arguments, List<String> ownedOptions, Pat
 
     /**
      * The number of v3 revisions that auto-compaction retains. Like etcd, a member keeps its whole history by default,
-     * and nobody compacts a local cluster manually.
+     * and nobody compacts a local cluster manually. The limit does not apply to a copy of a backup, whose history may be
+     * what the user has come for.
      */
     private static final String RETAINED_REVISIONS = "10000";
 
@@ -115,9 +116,12 @@ public record NodeCommand(List<String> arguments, List<String> ownedOptions, Pat
         if (!given.contains("heartbeat-interval") && !given.contains("election-timeout")) {
             flags.addAll(List.of("--election-timeout", ELECTION_MILLIS));
         }
+        ClusterFiles files = new ClusterFiles(cluster.folder());
         if (compactsNearQuota(cluster.settings().memberFlags())) {
-            flags.addAll(
-                    List.of("--auto-compaction-mode", "revision", "--auto-compaction-retention", RETAINED_REVISIONS));
+            if (!Files.exists(files.backupHistoryMarker())) {
+                flags.addAll(List.of(
+                        "--auto-compaction-mode", "revision", "--auto-compaction-retention", RETAINED_REVISIONS));
+            }
             flags.add("--auto-compaction-near-quota");
         }
         flags.addAll(List.of("--max-snapshots", RETAINED_SNAPSHOTS));
@@ -127,7 +131,6 @@ public record NodeCommand(List<String> arguments, List<String> ownedOptions, Pat
             flags.addAll(tlsFlags("--peer-", "peer", cluster.access(), true));
         }
         flags.addAll(cluster.settings().flags());
-        ClusterFiles files = new ClusterFiles(cluster.folder());
         if (member.origin() == MemberLayout.Origin.INITIAL && Files.exists(files.initialSnapshot())) {
             flags.addAll(List.of("--initial-snapshot", files.initialSnapshot().toString()));
         }

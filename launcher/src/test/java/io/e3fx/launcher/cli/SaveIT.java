@@ -83,6 +83,12 @@ class SaveIT {
         String other = v3(copy.endpoints().getFirst(), "put", "{" + KEY + "}");
         assertThat(cluster(other)).isNotEqualTo(cluster(identity));
         assertThat(other).contains("\"revision\":\"4\"");
+
+        assertThat(run("down", "copy").status()).isZero();
+        assertThat(run("reset", "copy", "--yes").status()).isZero();
+        CommandRun again = CommandProcess.run(home, "up", "copy", "-d", "-m", "1", "--from", running.toString());
+        assertThat(again.status()).as(again.out()).isZero();
+        assertThat(again.out() + again.err()).contains("discards the backup's history", "e3fx reset copy --forget");
     }
 
     private CommandRun run(String... arguments) {
@@ -98,6 +104,7 @@ class SaveIT {
         System.arraycopy(options, 0, arguments, 3, options.length);
         CommandRun up = CommandProcess.run(home, arguments);
         assertThat(up.status()).as(up.out()).isZero();
+        assertThat(up.out() + up.err()).doesNotContain("discards");
         return new KnownCluster(folder);
     }
 

@@ -7,11 +7,13 @@ import io.e3fx.files.Revisions;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +51,28 @@ class FreshStartTest {
         assertThat(files.initialSnapshot()).hasSameBinaryContentAs(saved);
         assertThat(files.record().orElseThrow().ports()).isEqualTo(ports);
         assertNoLeftovers();
+    }
+
+    @Test
+    void copyOfABackupCompactsOnlyNearItsQuotaUntilItIsReset() throws Exception {
+        reset.replaceData();
+        assertThat(memberFlags())
+                .contains("--auto-compaction-near-quota")
+                .noneMatch(flag -> flag.startsWith("--auto-compaction-retention"));
+
+        // The initial snapshot is deleted once the members have restored it.
+        Files.delete(files.initialSnapshot());
+        Files.write(Revisions.memberFile(member("etcd1.etcd")), new Revisions(12_000, 1).encode());
+        ClusterOpening.of(files.folder(), ClusterSpec.ANY).release();
+        assertThat(memberFlags()).noneMatch(flag -> flag.startsWith("--auto-compaction-retention"));
+
+        reset.replaceData();
+        assertThat(memberFlags()).contains("--auto-compaction-near-quota", "--auto-compaction-retention=10000");
+    }
+
+    private List<String> memberFlags() throws ClusterException {
+        ClusterLayout layout = ClusterLayout.of(files.folder(), files.requireRecord());
+        return NodeCommand.publicFlags(layout, layout.members().getFirst());
     }
 
     @Test

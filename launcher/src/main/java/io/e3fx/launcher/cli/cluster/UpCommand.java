@@ -190,6 +190,11 @@ public final class UpCommand extends Subcommand {
                 }
             }
             shutdown.closeOnExit(opened);
+            if (from.isPresent() && !known.hasBackupHistory()) {
+                context.warn("this cluster continues above the revisions of its old data, so it discards the backup's"
+                        + " history: to keep the history, use a new name, or first run '"
+                        + ClusterName.commandLine("reset", known.name()) + " --forget'");
+            }
             running.ifPresent(before ->
                     report.settingsPending(known.name(), before, opened.layout().settings()));
             return serve(known, opened, requestedSpec, report, shutdown);

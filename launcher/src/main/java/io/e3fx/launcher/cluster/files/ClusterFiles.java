@@ -40,6 +40,7 @@ import java.util.stream.Stream;
  * <li>{@code control}: the same for the process that serves the control API of a detached cluster
  * <li>{@code initial.snap}: the snapshot from which the initial members bootstrap; deleted once all have started
  * <li>{@code initial-revisions}: the revision and the v2 index at which they bootstrap after a reset
+ * <li>{@code backup-history}: exists if the data began with the history of a backup; a reset deletes it
  * <li>{@code fresh}, {@code fresh.tmp}, {@code fresh.cleared}: the new files of a reset that is in progress
  * <li>{@code seeding}: exists until all keys of the seed file have been written
  * <li>{@code seed}: the digest of the seed, once it has been imported
@@ -122,6 +123,10 @@ public final class ClusterFiles {
 
     public Path initialRevisionsFile() {
         return folder.resolve("initial-revisions");
+    }
+
+    public Path backupHistoryMarker() {
+        return folder.resolve("backup-history");
     }
 
     public Path commandPortFile() {

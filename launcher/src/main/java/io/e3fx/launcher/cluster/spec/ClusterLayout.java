@@ -19,13 +19,15 @@ import java.util.stream.Stream;
  * @param settings the settings shared by all members
  * @param removed the former members that another client has removed, and whose files still exist
  * @param external the members that another client has added, and that e3fx does not run
+ * @param firstPort the first member's preferred client port; while that is in use, the member has another
  */
 public record ClusterLayout(
         Path folder,
         List<MemberLayout> members,
         ClusterSettings settings,
         List<MemberLayout> removed,
-        List<Member> external) {
+        List<Member> external,
+        int firstPort) {
 
     public ClusterLayout {
         members = List.copyOf(members);
@@ -34,7 +36,11 @@ public record ClusterLayout(
     }
 
     public ClusterLayout(Path folder, List<MemberLayout> members, ClusterSettings settings) {
-        this(folder, members, settings, List.of(), List.of());
+        this(folder, members, settings, List.of(), List.of(), firstClientPort(members));
+    }
+
+    private static int firstClientPort(List<MemberLayout> members) {
+        return members.isEmpty() ? 0 : members.getFirst().ports().clientPort();
     }
 
     /**
@@ -62,7 +68,11 @@ public record ClusterLayout(
             }
         }
         // A cluster that has moved on without any of our members is not e3fx's to describe.
-        return members.isEmpty() ? recorded : new ClusterLayout(folder, members, cluster.settings(), removed, external);
+        if (members.isEmpty()) {
+            return recorded;
+        }
+        int firstPort = cluster.entry(members.getFirst().name()).preferredClientPort();
+        return new ClusterLayout(folder, members, cluster.settings(), removed, external, firstPort);
     }
 
     /** Returns the layout of the record alone. */
@@ -78,7 +88,10 @@ public record ClusterLayout(
                                 folder.resolve(member.name() + ".log"),
                                 LocalAccess.of(folder, cluster.settings())))
                         .toList(),
-                cluster.settings());
+                cluster.settings(),
+                List.of(),
+                List.of(),
+                cluster.firstPort());
     }
 
     /** Returns the cluster's name, which is the name of its folder. */

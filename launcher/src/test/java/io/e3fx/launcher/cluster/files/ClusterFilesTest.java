@@ -160,7 +160,7 @@ class ClusterFilesTest {
     }
 
     @Test
-    void savingTheSettingsKeepsASubstituteFirstPort() throws Exception {
+    void enteringTheTemporaryFirstPortMakesItPermanent() throws Exception {
         MemberPorts ports = new MemberPorts(2389, 2380);
         ClusterFiles shifted = new ClusterFiles(Files.createDirectory(folder.resolve("demo")));
         shifted.save(new ClusterRecord(

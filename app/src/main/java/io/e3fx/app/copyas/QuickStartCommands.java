@@ -42,8 +42,11 @@ public enum QuickStartCommands {
      */
     public String envLine(RequestText member, String localCluster) {
         Shell shell = member.os().isWindows() ? Shell.POWERSHELL : Shell.SH;
-        return shell.evaluate(
-                shell.line(member.programs().e3fx("env", localCluster, "--api", api == ApiVersion.V2 ? "2" : "3")));
+        List<String> env = switch (api) {
+            case V2 -> member.programs().e3fx("env", localCluster, "--api", "2");
+            case V3 -> member.programs().e3fx("env", localCluster);
+        };
+        return shell.evaluate(shell.line(env));
     }
 
     /** Returns the write, and then the read. */

@@ -174,7 +174,7 @@ class LocalControlsTest extends KitWindow {
         if (shown.equals(cluster)) {
             assertThat(driver.shows("Use default in a terminal")).isTrue();
             driver.click("etcdctl");
-            assertThat(driver.showsPartly("env default --api 3")).isTrue();
+            assertThat(driver.showsPartly("env default)")).isTrue();
             driver.click("curl for v2");
             assertThat(driver.showsPartly("env default --api 2")).isTrue();
         } else {

@@ -20,10 +20,12 @@ import io.e3fx.launcher.cli.diagnostics.BenchCommand;
 import io.e3fx.launcher.cli.diagnostics.DoctorCommand;
 import io.e3fx.launcher.cli.diagnostics.DuCommand;
 import io.e3fx.launcher.cli.diagnostics.ExperimentCommand;
+import io.e3fx.launcher.cli.etcdctl.ApiVariables;
 import io.e3fx.launcher.cli.etcdctl.GoTypes;
 import io.e3fx.launcher.cli.etcdctl.V3Fallback;
 import io.e3fx.launcher.cli.etcdctl.v2.Ctl;
 import io.e3fx.launcher.cli.etcdctl.v3.CtlV3;
+import io.e3fx.launcher.cli.etcdctl.v3.V2Words;
 import io.e3fx.launcher.cli.members.ClientFaultCommand;
 import io.e3fx.launcher.cli.members.FaultCommands;
 import io.e3fx.launcher.cli.members.LeadCommand;
@@ -97,11 +99,34 @@ public final class Main {
     public static int run(Console console, Map<String, String> environment, String... args) {
         String name = args.length > 0 ? args[0] : "";
         List<String> rest = Arrays.stream(args).skip(1).toList();
-        boolean isCtl = name.equals(CTL) || name.equals(ETCDCTL);
-        String api = environment.getOrDefault("ETCDCTL_API", "");
-        if (isCtl && (api.equals("3") || (name.equals(ETCDCTL) && !api.equals("2")))) {
-            return CtlV3.run(name, console, environment, rest, new LocalClusterChecks(console, environment));
+        if (!defaultsToV3(name, environment)) {
+            return parseAndRun(console, environment, args);
         }
+        V2Words v2 = V2Words.in(rest);
+        if (v2.hasPeersFlag()) {
+            return parseAndRun(console, ApiVariables.forV2(environment), args);
+        }
+        if (v2.hasCommand() && name.equals(CTL)) {
+            // Also in a script, where the next get would otherwise find nothing without an explanation.
+            console.err().println(V2Words.NOTE);
+            return parseAndRun(console, ApiVariables.forV2(environment), args);
+        }
+        return CtlV3.run(name, console, environment, rest, new LocalClusterChecks(console, environment));
+    }
+
+    /** Whether this is {@code ctl} or {@code etcdctl}, and the commands that both APIs have use v3. */
+    private static boolean defaultsToV3(String name, Map<String, String> environment) {
+        String api = environment.getOrDefault("ETCDCTL_API", "");
+        return switch (name) {
+            case CTL -> api.equals("3");
+            case ETCDCTL -> !api.equals("2");
+            default -> false;
+        };
+    }
+
+    private static int parseAndRun(Console console, Map<String, String> environment, String... args) {
+        String name = args.length > 0 ? args[0] : "";
+        boolean isCtl = name.equals(CTL) || name.equals(ETCDCTL);
         Optional<String> notText = NativeText.checkText(List.of(args));
         if (notText.isPresent()) {
             console.err().println("e3fx: " + notText.get());
@@ -115,7 +140,9 @@ public final class Main {
             return ExitCode.FAILED;
         }
         try {
-            return isCtl ? runV2(line, name, rest, console, environment) : line.execute(args);
+            return isCtl
+                    ? runV2(line, name, List.of(args).subList(1, args.length), console, environment)
+                    : line.execute(args);
         } catch (ParameterException e) {
             return reportUsageError(e, console);
         }
@@ -225,7 +252,7 @@ public final class Main {
             }
             return runV3(fallback.get(), name, console, environment);
         }
-        if (V3Fallback.mayChooseApi(environment)) {
+        if (V3Fallback.appliesToMissingKey(environment)) {
             Ctl.setV3Get(
                     v2,
                     key -> V3Fallback.ofGet(v2, v3, args, environment, key)

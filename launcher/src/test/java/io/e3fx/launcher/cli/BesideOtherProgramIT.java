@@ -61,7 +61,7 @@ class BesideOtherProgramIT {
             assertThat(CommandRun.of(home, "etcdctl", "--endpoints", second, "put", "a", "1")
                             .err())
                     .contains("user name is empty");
-            assertThat(run("env", "-s", "sh").out()).contains("ETCDCTL_API=2", "ETCDCTL_USER=");
+            assertThat(run("env", "-s", "sh").out()).contains("ETCDCTL_API=3", "ETCDCTL_USER=");
         }
     }
 

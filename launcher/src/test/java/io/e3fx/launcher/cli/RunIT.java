@@ -2,6 +2,7 @@ package io.e3fx.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.launcher.cli.etcdctl.V3Fallback;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -68,8 +69,8 @@ class RunIT {
         assertThat(run(second, "etcdctl member list").out()).hasLineCount(3);
         assertThat(run(first, "etcdctl put a b").out()).isEqualTo("OK\n");
         assertThat(run(second, "etcdctl get a")).isEqualTo(new CommandRun(0, "", ""));
-        assertThat(run(first, "env -s sh").out()).contains("export ETCDCTL_API=2\n");
-        assertThat(run(first, "env -s sh --api 3").out()).contains("export ETCDCTL_API=3\n");
+        assertThat(run(first, "env -s sh").out()).contains("export ETCDCTL_API=3\n");
+        assertThat(run(first, "env -s sh --api 2").out()).contains("export ETCDCTL_API=2\n");
 
         assertThat(run(first, "env -s sh").out())
                 .contains(first.get("E3FX_CONTROL_URL"), first.get("E3FX_CONTROL_TOKEN"));
@@ -87,7 +88,7 @@ class RunIT {
     }
 
     @Test
-    void envKeepsItsKeyspaceWhenTheStoredPasswordBecomesOutdated() throws Exception {
+    void envOmitsTheStoredPasswordWhenItBecomesOutdated() throws Exception {
         Process process = start("-m", "1", "--", "sh", "-c", SCRIPT);
         Map<String, String> cluster = variables(process);
         run(cluster, "etcdctl user add root:first");
@@ -96,10 +97,10 @@ class RunIT {
                 Path.of(cluster.get("E3FX_HOME"), "clusters", cluster.get("E3FX_CLUSTER"), "secrets"));
 
         Files.writeString(secrets.resolve("root-password"), "first");
-        assertThat(run(cluster, "env -s sh").out()).contains("ETCDCTL_API=2", "root:first");
+        assertThat(run(cluster, "env -s sh").out()).contains("root:first");
 
         Files.writeString(secrets.resolve("root-password"), "outdated");
-        assertThat(run(cluster, "env -s sh").out()).contains("ETCDCTL_API=2").doesNotContain("root:");
+        assertThat(run(cluster, "env -s sh").out()).contains("ETCDCTL_API=3").doesNotContain("root:");
         assertThat(finish(process, 0)).isZero();
     }
 
@@ -130,6 +131,11 @@ class RunIT {
 
         assertThat(run(variables, "etcdctl get dir/a").out()).isEqualTo("dir/a\nb\n");
         String ctl = "ctl --timeout 30s --total-timeout 30s ";
+        CommandRun notInImage = run(variables, ctl + "get dir/a");
+        assertThat(notInImage.status()).isEqualTo(4);
+        assertThat(notInImage.out()).isEmpty();
+        assertThat(notInImage.err()).contains("Hint: 'dir/a' exists as a v3 key");
+        variables.put(V3Fallback.GET_VARIABLE, "1");
         assertThat(run(variables, ctl + "get dir/a")).isEqualTo(new CommandRun(0, "dir/a\nb\n", ""));
         assertThat(run(variables, ctl + "--debug get dir/a").out()).isEqualTo("dir/a\nb\n");
         assertThat(run(variables, ctl + "get dir/ --prefix").out()).isEqualTo("dir/a\nb\n");
@@ -160,6 +166,7 @@ class RunIT {
         Process run = start("-m", "3", "--", "sh", "-c", SCRIPT);
         Map<String, String> variables = variables(run);
         variables.remove("ETCDCTL_API");
+        variables.put(V3Fallback.GET_VARIABLE, "1");
         // This member has applied both writes, because it has acknowledged them.
         variables.put("ETCDCTL_ENDPOINTS", variables.get("ETCDCTL_ENDPOINTS").split(",", -1)[0]);
         String ctl = "ctl --no-sync --timeout 30s --total-timeout 30s ";
@@ -190,6 +197,7 @@ class RunIT {
                 .findFirst()
                 .orElseThrow();
         variables.remove("ETCDCTL_API");
+        variables.put(V3Fallback.GET_VARIABLE, "1");
         variables.put("ETCDCTL_ENDPOINTS", learner + "," + variables.get("ETCDCTL_ENDPOINTS"));
 
         assertThat(run(variables, "ctl --no-sync --timeout 30s --total-timeout 30s get /k"))

@@ -29,15 +29,14 @@ class StartAdviceIT {
     }
 
     @Test
-    void explainsBusyPortSelectedApiAndLoginToCopy() throws Exception {
+    void explainsBusyPortAndLoginToCopy() throws Exception {
         String backup = home.resolve("backup.db").toString();
         try (PortReservation ports = PortReservation.acquire();
                 ServerSocket busy = new ServerSocket(ports.basePort(), 50, InetAddress.getLoopbackAddress())) {
             int port = busy.getLocalPort();
             assertThat(run("up -d -m 1 -p " + port).out())
                     .containsSubsequence("WARNING: port " + port, "ETCDCTL_ENDPOINTS", ":" + (port + 10));
-            assertThat(run("env").err()).contains("v2", "e3fx env default --api 3");
-            assertThat(run("env --api 2").err()).isEmpty();
+            assertThat(run("env").err()).isEmpty();
 
             String etcdctl = "etcdctl --dial-timeout 30s --command-timeout 30s --endpoints :";
             run(etcdctl + (port + 10) + " user add root:plum");

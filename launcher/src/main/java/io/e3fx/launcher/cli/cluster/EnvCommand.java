@@ -10,7 +10,6 @@ import io.e3fx.launcher.cli.command.EndpointsOrigin;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.eject.Shell;
-import io.e3fx.launcher.cluster.AuthRecord;
 import io.e3fx.launcher.cluster.ClusterAddresses;
 import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -58,7 +57,7 @@ import picocli.CommandLine.Option;
                     + " process serves that URL until the cluster stops.",
             "",
             "Examples:",
-            "  eval \"$(e3fx env demo --api 3)\"",
+            "  eval \"$(e3fx env demo)\"",
             "  eval \"$(e3fx env --unset)\"",
             "  e3fx env --shell fish | source",
             "  e3fx env --shell powershell | Out-String | Invoke-Expression",
@@ -94,12 +93,8 @@ public final class EnvCommand extends Subcommand {
             description = "Unset the variables instead.")
     private boolean unset;
 
-    @Option(
-            names = "--api",
-            paramLabel = "VERSION",
-            description =
-                    "The value of ETCDCTL_API: 2 or 3 (default: 2, or 3 if the cluster was created with --tls or --auth).")
-    private Optional<Integer> api = Optional.empty();
+    @Option(names = "--api", paramLabel = "VERSION", description = "The value of ETCDCTL_API: 2 or 3 (default: 3).")
+    private int api = 3;
 
     public EnvCommand(CommandContext context) {
         super(context);
@@ -107,8 +102,8 @@ public final class EnvCommand extends Subcommand {
 
     @Override
     public Integer call() throws CommandFailure, ClusterException, IOException, InterruptedException {
-        if (api.isPresent() && api.get() != 2 && api.get() != 3) {
-            throw new CommandFailure(ExitCode.USAGE, "--api must be 2 or 3, not " + api.get());
+        if (api != 2 && api != 3) {
+            throw new CommandFailure(ExitCode.USAGE, "--api must be 2 or 3, not " + api);
         }
         Shell language = shell.orElseGet(() -> Shell.detect(context.environment()));
         if (unset) {
@@ -133,19 +128,10 @@ public final class EnvCommand extends Subcommand {
         }
         ClusterAddresses addresses = known.addresses(status);
         addresses.warnings().forEach(context::warn);
-        int defaultApi = new AuthRecord(known.folder())
-                .defaultApi(status.layout().settings().security());
         staleVariables(context.environment(), login.credentials().isPresent())
                 .forEach(name -> context.console().rawOut().println(language.unset(name)));
-        variables(known.name(), api.orElse(defaultApi), addresses, login.credentials(), control(known))
+        variables(known.name(), api, addresses, login.credentials(), control(known))
                 .forEach((name, value) -> printAssignment(language, name, value));
-        if (api.isEmpty() && defaultApi == 2) {
-            context.console()
-                    .err()
-                    .println(
-                            "e3fx: selected the v2 API (ETCDCTL_API=2), so 'etcdctl get' does not see v3 keys, such as those of 'put'. For v3, run: "
-                                    + language.evaluate("e3fx env " + known.name() + " --api 3"));
-        }
         return ExitCode.OK;
     }
 

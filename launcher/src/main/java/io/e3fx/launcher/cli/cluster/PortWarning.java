@@ -31,7 +31,7 @@ final class PortWarning {
         // Prefer a command that also works if e3fx is not on the PATH.
         String command = layout.settings().security().equals(Security.NONE)
                 ? shell.set("ETCDCTL_ENDPOINTS", Endpoint.formatList(layout.endpoints()))
-                : shell.evaluate(shell.line(programs.e3fx("env")) + " " + layout.name() + " --api 3");
+                : shell.evaluate(shell.line(programs.e3fx("env")) + " " + layout.name());
         return List.of(
                 colours.paint(AnsiColours.Tone.WARNING, "WARNING: " + String.join("; ", causes) + "."),
                 "Clients that connect there do not reach this cluster. To point etcdctl at it without --endpoints, run:",

@@ -390,9 +390,8 @@ public final class UpReport implements ClusterListener {
         String name = String.valueOf(access.folder().getFileName());
         String env =
                 console.isTerminal() ? shell.line(programs.e3fx("env", name)) : ClusterName.commandLine("env", name);
-        List<String> lines = new ArrayList<>(List.of(
-                "  " + shell.evaluate(env + " --api 3"),
-                "  " + shell.line(programs.etcdctl()) + " put foo \"Hello foo\""));
+        List<String> lines = new ArrayList<>(
+                List.of("  " + shell.evaluate(env), "  " + shell.line(programs.etcdctl()) + " put foo \"Hello foo\""));
         List<String> curl = new ArrayList<>(access.curlTlsOptions());
         if (login.isUsed()) {
             curl.addAll(

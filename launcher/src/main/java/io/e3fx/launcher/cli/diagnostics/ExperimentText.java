@@ -104,7 +104,7 @@ final class ExperimentText {
             case DISK_FULL -> "the disk is full";
             case OTHER_VOTERS ->
                 "the voting members differ from those that e3fx manages; see 'e3fx etcdctl member list' with the variables from '"
-                        + ClusterName.commandLine("env", cluster) + " --api 3'";
+                        + ClusterName.commandLine("env", cluster) + "'";
             case LEARNERS -> "the experiment cannot run while the cluster has a learner; promote or remove it first";
             case NOT_REPLICATED -> "not all data is on the disk of " + subjects + " yet; try again with less load";
         };

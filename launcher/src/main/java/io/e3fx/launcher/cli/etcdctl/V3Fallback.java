@@ -1,7 +1,6 @@
 package io.e3fx.launcher.cli.etcdctl;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,8 +17,11 @@ import picocli.CommandLine.Model.OptionSpec;
 public record V3Fallback(List<String> arguments, Map<String, String> environment) {
 
     public static final String NOTE =
-            "Note: this command exists only in the v3 API, so it uses v3. Others, such as watch and auth enable,"
-                    + " use v2, which has separate keys, and get tries v2 first. Set ETCDCTL_API=3 to use v3 for all commands.";
+            "Note: this command exists only in the v3 API, so it uses v3. Others, such as get and auth enable, default to"
+                    + " v2, which has separate keys. To use v3 for them too, set ETCDCTL_API=3 and omit -C.";
+
+    /** Set by the image's etcdctl, which stands in for the etcdctl of both APIs. */
+    public static final String GET_VARIABLE = "E3FX_GET_FALLS_BACK_TO_V3";
 
     private static final Map<String, String> OPTIONS = Map.of(
             "--endpoints", "--endpoints",
@@ -31,22 +33,18 @@ public record V3Fallback(List<String> arguments, Map<String, String> environment
             "--timeout", "--dial-timeout",
             "--total-timeout", "--command-timeout");
 
-    /** Maps etcdctl's v2 environment variables to their v3 equivalents, in order of precedence. */
-    private static final List<Map.Entry<String, String>> VARIABLES = List.of(
-            Map.entry("ETCDCTL_ENDPOINT", "ETCDCTL_ENDPOINTS"),
-            Map.entry("ETCDCTL_PEERS", "ETCDCTL_ENDPOINTS"),
-            Map.entry("ETCDCTL_USERNAME", "ETCDCTL_USER"),
-            Map.entry("ETCDCTL_CA_FILE", "ETCDCTL_CACERT"),
-            Map.entry("ETCDCTL_CERT_FILE", "ETCDCTL_CERT"),
-            Map.entry("ETCDCTL_KEY_FILE", "ETCDCTL_KEY"));
-
     public V3Fallback {
         arguments = List.copyOf(arguments);
         environment = Map.copyOf(environment);
     }
 
+    /** Whether get reads the v3 key if v2 has none. Outside the image it must not, or it would find a key after rm. */
+    public static boolean appliesToMissingKey(Map<String, String> environment) {
+        return environment.containsKey(GET_VARIABLE) && mayChooseApi(environment);
+    }
+
     /** Whether the user has left the choice of the API to the command. */
-    public static boolean mayChooseApi(Map<String, String> environment) {
+    private static boolean mayChooseApi(Map<String, String> environment) {
         return environment.getOrDefault("ETCDCTL_API", "").isEmpty();
     }
 
@@ -99,7 +97,7 @@ public record V3Fallback(List<String> arguments, Map<String, String> environment
         }
         return v3Command.apply(arguments.subList(next, arguments.size())).map(command -> {
             translated.addAll(command);
-            return new V3Fallback(translated, translate(environment));
+            return new V3Fallback(translated, ApiVariables.forV3(environment));
         });
     }
 
@@ -140,17 +138,5 @@ public record V3Fallback(List<String> arguments, Map<String, String> environment
         return line.getSubcommands().keySet().stream()
                 .filter(name -> name.startsWith(prefix))
                 .count();
-    }
-
-    private static Map<String, String> translate(Map<String, String> environment) {
-        Map<String, String> translated = new HashMap<>(environment);
-        for (Map.Entry<String, String> names : VARIABLES) {
-            String value = environment.getOrDefault(names.getKey(), "");
-            if (!value.isBlank()
-                    && translated.getOrDefault(names.getValue(), "").isBlank()) {
-                translated.put(names.getValue(), value);
-            }
-        }
-        return translated;
     }
 }

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.client.FakeMember;
 import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cli.etcdctl.v2.FakeGrpcMember;
+import io.e3fx.launcher.cli.etcdctl.v3.V2Words;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,6 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how {@code etcdctl} and {@code ctl} choose between the v2 and v3 APIs. */
 class ApiChoiceTest {
+
+    private static final String NODE =
+            "{\"action\":\"get\",\"node\":{\"key\":\"/put\",\"value\":\"v2\",\"modifiedIndex\":1,\"createdIndex\":1}}";
 
     private FakeGrpcMember member;
 
@@ -54,20 +60,56 @@ class ApiChoiceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ctl, ''", "etcdctl, 2"})
-    void usesV2WhenInvokedAsCtlOrWhenEtcdctlApiIs2(String name, String api) throws IOException {
-        try (FakeMember v2 = new FakeMember(
-                (_, out) -> FakeMember.write(
-                        out,
-                        200,
-                        "application/json",
-                        "",
-                        "{\"action\":\"get\",\"node\":{\"key\":\"/put\",\"value\":\"v2\",\"modifiedIndex\":1,\"createdIndex\":1}}"))) {
+    @CsvSource({"ctl, ''", "etcdctl, 2", "etcdctl, ''", "etcdctl, 3", "ctl, 3"})
+    void v2EndpointsFlagSelectsV2(String name, String api) throws IOException {
+        try (FakeMember v2 = new FakeMember((_, out) -> FakeMember.write(out, 200, "application/json", "", NODE))) {
             assertThat(run(
                             Map.of("ETCDCTL_API", api),
                             name + " --timeout 30s --total-timeout 30s --no-sync -C " + v2.endpoint() + " get put"))
                     .isEqualTo(new CommandRun(0, "v2\n", ""));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ann:secret, ''", "ann, secret"})
+    void ctlRunsV2OnlyCommandWithV3Variables(String user, String password) throws IOException {
+        List<String> requests = new CopyOnWriteArrayList<>();
+        try (FakeMember v2 = new FakeMember((request, out) -> {
+            requests.add(request.toString());
+            FakeMember.write(out, 200, "application/json", "", NODE);
+        })) {
+            Map<String, String> shell = Map.of(
+                    "ETCDCTL_API",
+                    "3",
+                    "ETCDCTL_ENDPOINTS",
+                    v2.endpoint().toString(),
+                    "ETCDCTL_USER",
+                    user,
+                    "ETCDCTL_PASSWORD",
+                    password);
+
+            CommandRun ls = run(shell, "ctl --timeout 30s --total-timeout 30s --no-sync ls /put");
+
+            assertThat(ls).isEqualTo(new CommandRun(0, "/put\n", V2Words.NOTE + "\n"));
+            assertThat(requests).singleElement().asString().contains("Basic YW5uOnNlY3JldA==");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ctl put ls set, KV/Put",
+        "ctl --hex get ls, KV/Range",
+        "ctl --user ls --password set get a, Auth/Authenticate",
+        "etcdctl put -- -C --peers, KV/Put",
+        "etcdctl -C URL put a b, KV/Put",
+        "etcdctl -C URL get --prefix a, KV/Range"
+    })
+    void staysInV3DespiteV2Words(String line, String firstCall) {
+        Map<String, String> shell = Map.of("ETCDCTL_API", "3", "ETCDCTL_ENDPOINTS", member.endpoint());
+
+        var _ = run(CommandRun.untimedVariables(shell), line.replace("URL", member.endpoint()));
+
+        assertThat(member.calls()).extracting(FakeGrpcMember.Call::method).startsWith(firstCall);
     }
 
     @Test

@@ -45,35 +45,6 @@ public final class CtlV3 {
 
     private static final String API_LEVEL = "3.4";
 
-    private static final Set<String> V2_COMMANDS = Set.of(
-            "backup",
-            "cluster-health",
-            "exec-watch",
-            "ls",
-            "mk",
-            "mkdir",
-            "rm",
-            "rmdir",
-            "set",
-            "setdir",
-            "update",
-            "updatedir");
-
-    private static final Set<String> V2_OPTIONS = Set.of(
-            "-C",
-            "--endpoint",
-            "--peers",
-            "--no-sync",
-            "-u",
-            "--username",
-            "--ca-file",
-            "--cert-file",
-            "--key-file",
-            "-o",
-            "--output",
-            "--timeout",
-            "--total-timeout");
-
     /** The etcdctl options that e3fx does not support. */
     private static final Set<String> UNSUPPORTED = Set.of(
             "--data-dir",
@@ -488,10 +459,10 @@ public final class CtlV3 {
             message = "unknown " + (isFlag ? "flag: " + word : "command \"" + word + "\" for \"" + name + "\"");
             if (UNSUPPORTED.contains(word)) {
                 message = unsupported(word);
-            } else if (V2_COMMANDS.contains(word)) {
-                message += ": " + word + " is a v2 command; to select v2, run ETCDCTL_API=2 e3fx ctl " + word
-                        + ", or use 'e3fx env --api 2'";
-            } else if (V2_OPTIONS.contains(word)) {
+            } else if (V2Words.COMMANDS.contains(word)) {
+                message += ": " + word + " is a v2 command; run 'e3fx ctl " + word
+                        + "', or select v2 with 'e3fx env --api 2'";
+            } else if (V2Words.OPTIONS.contains(word)) {
                 message += ": " + word + " is a v2 flag; to select v2, set ETCDCTL_API=2, or use 'e3fx env --api 2'";
             }
         }

@@ -72,6 +72,10 @@ enum V3Flag {
         return "--" + name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    boolean isSwitch() {
+        return label.isEmpty();
+    }
+
     String defaultValue() {
         return defaultValue;
     }
@@ -84,11 +88,10 @@ enum V3Flag {
             case LISTEN -> new String[] {"-l", option()};
             default -> new String[] {option()};
         };
-        boolean isSwitch = label.isEmpty();
-        boolean hasDefault = !isSwitch && !defaultValue.isEmpty() && !defaultValue.equals("0");
+        boolean hasDefault = !isSwitch() && !defaultValue.isEmpty() && !defaultValue.equals("0");
         String usual = hasDefault ? " (default: " + defaultValue + ")." : ".";
         OptionSpec.Builder spec = OptionSpec.builder(names).hidden(isHidden).description(description + usual);
-        return isSwitch
+        return isSwitch()
                 ? spec.type(Boolean.class).build()
                 : spec.type(String.class).arity("1").paramLabel(label).build();
     }

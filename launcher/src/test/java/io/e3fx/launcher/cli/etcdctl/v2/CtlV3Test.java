@@ -174,9 +174,9 @@ class CtlV3Test {
 
     @Test
     void saysHowToRunAV2Command() {
-        assertThat(ctl("-C", "http://127.0.0.1:1", "member", "list").err())
-                .contains("-C is a v2 flag", "ETCDCTL_API=2");
-        assertThat(ctl("set", "a", "b").err()).contains("set is a v2 command", "ETCDCTL_API=2 e3fx ctl set");
+        assertThat(ctl("-u", "root", "member", "list").err()).contains("-u is a v2 flag", "ETCDCTL_API=2");
+        assertThat(CommandRun.of(environment(), "etcdctl", "set", "a", "b").err())
+                .contains("set is a v2 command", "e3fx ctl set");
     }
 
     @Test

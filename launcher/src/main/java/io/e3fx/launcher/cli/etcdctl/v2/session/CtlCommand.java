@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
             "Manage keys and members, like etcdctl with ETCDCTL_API=2.",
             "Supported commands have the same options, output and exit statuses.",
             "Commands that exist only in v3, such as put, use the v3 API: see 'e3fx etcdctl'.",
-            "Unless ETCDCTL_API is set, get reads the v3 key if there is no v2 key of that name."
+            "With ETCDCTL_API=3, as after 'e3fx env', so do those that both APIs have, such as get."
         },
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit statuses:%n",
@@ -185,7 +185,7 @@ public final class CtlCommand implements Callable<Integer> {
         if (V3KeyHint.exists(member, key, session, /* isSerializable= */ true)) {
             console.err()
                     .println("Note: this is the v2 key. '" + key
-                            + "' also exists as a v3 key; set ETCDCTL_API=3 to read it.");
+                            + "' also exists as a v3 key; to read it, set ETCDCTL_API=3 and omit -C.");
         }
     }
 

@@ -34,7 +34,7 @@ final class V3KeyHint {
             for (String name : List.of(key, key.startsWith("/") ? key.substring(1) : "/" + key)) {
                 if (exists(client, name, /* isSerializable= */ true)) {
                     return Optional.of("Hint: '" + name + "' exists as a v3 key, and this command uses the v2 API."
-                            + " Set ETCDCTL_API=3 to use v3.");
+                            + " For v3, set ETCDCTL_API=3, omit -C, and use get, put or del.");
                 }
             }
             return Optional.empty();

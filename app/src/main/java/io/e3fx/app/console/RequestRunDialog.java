@@ -94,7 +94,11 @@ final class RequestRunDialog extends RequestDialog {
     }
 
     private void sendOnEnter(KeyEvent press) {
-        if (press.getCode() == KeyCode.ENTER && !press.isShiftDown() && model.isComplete()) {
+        if (press.getCode() != KeyCode.ENTER || press.isShiftDown()) {
+            return;
+        }
+        model.clearResponseOnError();
+        if (model.isComplete()) {
             press.consume();
             if (action().isVisible()) {
                 action().fire();

@@ -44,6 +44,9 @@ final class RequestRunViewModel implements AutoCloseable {
     /** The maximum number of response characters to show. A larger response would stall the text area. */
     private static final int MAX_SHOWN_CHARS = 64 * 1024;
 
+    /** Keeps the text area, so that the dialog keeps its size. */
+    private static final Response NO_TEXT = new Response("", false, false);
+
     /** Asks the user to confirm a change. */
     interface Confirmation {
         /** Runs {@code send} if the user agrees. Without a warning, only a production cluster needs to ask. */
@@ -91,11 +94,43 @@ final class RequestRunViewModel implements AutoCloseable {
     }
 
     void enter(String text) {
+        boolean isPasted = insertedLength(line, text) > 1;
         line = text;
         plan.set(planner.of(text));
         if (phase.get() == Phase.IDLE) {
             status.set("");
         }
+        if (isPasted) {
+            clearResponseOnError();
+        }
+    }
+
+    /**
+     * Removes the last response if the command cannot be sent, because it would seem to be this command's. Typing does
+     * not: an unfinished command is invalid too, and the user may be copying from the response.
+     */
+    void clearResponseOnError() {
+        boolean hasError =
+                plan.get() instanceof RunPlan.Rejected || denial().getValue().isPresent();
+        if (hasError && phase.get() == Phase.IDLE) {
+            output = Optional.empty();
+            response.set(response.get().map(_ -> NO_TEXT));
+        }
+    }
+
+    /** Returns the number of characters that one edit has inserted. */
+    private static int insertedLength(String before, String after) {
+        int shared = Math.min(before.length(), after.length());
+        int start = 0;
+        while (start < shared && before.charAt(start) == after.charAt(start)) {
+            start++;
+        }
+        int end = 0;
+        while (start + end < shared
+                && before.charAt(before.length() - 1 - end) == after.charAt(after.length() - 1 - end)) {
+            end++;
+        }
+        return after.length() - start - end;
     }
 
     void replay(Request request) {
@@ -168,6 +203,7 @@ final class RequestRunViewModel implements AutoCloseable {
             case RunPlan.Rejected _ -> false;
             case RunPlan.Help _ -> true;
             case RunPlan.Import _ -> !line.endsWith("\\");
+            case RunPlan.Ready ready when ready.isV2MemberList() -> true;
             case RunPlan.Ready ready ->
                 ready.command().isPresent() && !ready.name().equals("txn") && !line.endsWith("\\");
         };
@@ -280,7 +316,8 @@ final class RequestRunViewModel implements AutoCloseable {
             logged.responded(reply);
             remarks.add(texts.get(
                     "run.responded", reply.status(), clock.since(startedAt).toMillis(), reply.endpoint()));
-            out.append(reply.body().getBytes(StandardCharsets.UTF_8));
+            String text = ready.isV2MemberList() ? V2MemberList.output(reply, entry) : reply.body();
+            out.append(text.getBytes(StandardCharsets.UTF_8));
         }
         if (entry.isUndoable()) {
             remarks.add(texts.get("run.undoable"));
@@ -301,7 +338,7 @@ final class RequestRunViewModel implements AutoCloseable {
         output = Optional.empty();
         phase.set(next);
         status.set(texts.get("run.inProgress"));
-        response.set(response.get().map(_ -> new Response("", false, false)));
+        response.set(response.get().map(_ -> NO_TEXT));
     }
 
     private void finish(String outcome) {
@@ -317,6 +354,7 @@ final class RequestRunViewModel implements AutoCloseable {
                 failure instanceof TooLargeException large
                         ? TabConnection.tooMany(texts, large)
                         : page.describe(failure));
+        output = Optional.empty();
         response.set(Optional.empty());
     }
 

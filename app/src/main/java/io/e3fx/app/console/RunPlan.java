@@ -21,7 +21,7 @@ sealed interface RunPlan {
      * A request that can be sent.
      *
      * @param request the request; of an etcdctl command, the one that decides its effect
-     * @param command the etcdctl command; absent for a curl command or a resent request
+     * @param command the etcdctl command; absent for a curl command, a resent request and a {@link V2MemberList}
      * @param name the etcdctl command's name, or the HTTP method
      * @param summary what a confirmation shows, without passwords
      * @param elsewhere says that the command's wrapper is ignored; present if it has one
@@ -38,6 +38,10 @@ sealed interface RunPlan {
 
         RequestEffect effect() {
             return RequestEffect.of(request);
+        }
+
+        boolean isV2MemberList() {
+            return command.isEmpty() && name.equals(V2MemberList.NAME);
         }
 
         /** Whether the user can stop it. A stopped write would have an unknown outcome, and could not be undone. */

@@ -1,11 +1,13 @@
 package io.e3fx.app.console;
 
 import io.e3fx.app.copyas.CurlParser;
+import io.e3fx.app.paste.ConnectionOption;
 import io.e3fx.app.paste.Hop;
 import io.e3fx.app.paste.PastedCommand;
 import io.e3fx.app.paste.PastedScript;
 import io.e3fx.app.paste.TabAddresses;
 import io.e3fx.app.paste.UnsupportedSyntaxException;
+import io.e3fx.app.paste.Word;
 import io.e3fx.app.session.requests.CommandCalls;
 import io.e3fx.app.session.requests.RequestSender;
 import io.e3fx.app.session.requests.Secrets;
@@ -16,6 +18,7 @@ import io.e3fx.client.v3.rpc.V3Method;
 import io.e3fx.keyspace.request.ApiRequest;
 import io.e3fx.launcher.cli.eject.Quoting;
 import io.e3fx.launcher.cli.etcdctl.v3.EmbeddedCommand;
+import io.e3fx.launcher.cli.etcdctl.v3.V2Words;
 import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.MoveLeaderRequest;
 import java.util.ArrayList;
@@ -146,19 +149,56 @@ record RunPlanner(Texts texts, RequestSender sender, Supplier<TabAddresses> addr
     private RunPlan etcdctl(PastedCommand pasted, boolean hasSecret) throws UnsupportedSyntaxException {
         Map<String, String> environment = new HashMap<>();
         pasted.variables().forEach((name, value) -> environment.put(name, value.text()));
-        if (sender.calls().isEmpty() || "2".equals(environment.get("ETCDCTL_API"))) {
+        List<String> words = pasted.values();
+        if (pasted.isMemberList()) {
+            if (sender.calls().isEmpty()) {
+                return v2MemberList(pasted, hasSecret);
+            }
+            // Both APIs have the same members.
+            words = words.stream()
+                    .map(word -> word.replaceFirst("^(-C|--?peers)(?==|$)", "--endpoints"))
+                    .toList();
+        } else if (sender.calls().isEmpty() || selectsV2(words, environment)) {
             return rejected("wrong.NOT_CURL");
         }
         if (!COMMANDS.contains(pasted.name())) {
             return rejected("unknownCommand", shorten(pasted.name()));
         }
         EmbeddedCommand command =
-                new EmbeddedCommand(pasted.values(), environment, pasted.input().value());
+                new EmbeddedCommand(words, environment, pasted.input().value());
         return switch (command.preview()) {
             case EmbeddedCommand.Failed(String error) -> new RunPlan.Rejected(shorten(error));
             case EmbeddedCommand.Printed(String help) -> new RunPlan.Help(help);
             case EmbeddedCommand.Planned dryRun -> planned(pasted, command, dryRun, hasSecret);
         };
+    }
+
+    private static boolean selectsV2(List<String> words, Map<String, String> environment) {
+        return "2".equals(environment.get("ETCDCTL_API")) || V2Words.in(words).hasPeersFlag();
+    }
+
+    private RunPlan v2MemberList(PastedCommand pasted, boolean hasSecret) throws UnsupportedSyntaxException {
+        Map<ConnectionOption, Word> options = pasted.connectionOptions();
+        List<String> notes = new ArrayList<>(List.of(describe(V2MemberList.REQUEST)));
+        Word endpoints = options.get(ConnectionOption.ENDPOINTS);
+        if (endpoints != null) {
+            notes.add(text("note.ENDPOINTS", endpoints.text()));
+        }
+        boolean hasLogin = options.containsKey(ConnectionOption.USER) || options.containsKey(ConnectionOption.PASSWORD);
+        if (hasLogin) {
+            notes.add(text("note.LOGIN"));
+        }
+        if (pasted.isRedirected()) {
+            notes.add(text("note.PIPE"));
+        }
+        return new RunPlan.Ready(
+                V2MemberList.REQUEST,
+                Optional.empty(),
+                V2MemberList.NAME,
+                V2MemberList.NAME,
+                elsewhere(pasted),
+                notes,
+                hasSecret || hasLogin);
     }
 
     private RunPlan planned(

@@ -46,6 +46,12 @@ public record PastedCommand(
         return isNamed("put") || isNamed("set");
     }
 
+    /** Whether it is {@code member list}, with no other options than those of the connection. */
+    public boolean isMemberList() {
+        List<String> words = withoutConnection().stream().map(Word::text).toList();
+        return program == Program.ETCDCTL && words.equals(List.of("member", "list"));
+    }
+
     /** Returns the arguments without etcdctl's connection flags. */
     List<Word> withoutConnection() {
         return flags().others();

@@ -28,6 +28,8 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestsPaneTest extends KitWindow {
     private static final String ALL_KEYS = "'key':'AA==','range_end':'AA=='";
@@ -174,6 +176,39 @@ class RequestsPaneTest extends KitWindow {
         assertRejected("get --nope", "unknown flag");
         run("etcdctl --endpoints " + cluster.url() + " put /bin/curl 1");
         assertThat(get("/bin/curl")).isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V2, isLeader=true", "V3, started"})
+    void runsBothMemberListsOfTheTranscript(ApiVersion api, String output) {
+        openDialog(access(api));
+
+        for (String command : List.of(
+                "docker exec -t etcd1 etcdctl member list",
+                "docker exec -t etcd3 etcdctl -C http://etcd1:2379,http://etcd2:2379,http://etcd3:2379 member list")) {
+            enter("\u279c  cluster git:(master) \u2717 " + command);
+            expect("This runs on the cluster in this tab");
+            driver.press(KeyCode.ENTER);
+            driver.settle();
+            assertThat(text("#run-response")).contains(output);
+            enter("get --nope");
+            assertThat(text("#run-response")).isEmpty();
+        }
+        assertRejected("etcdctl -C " + cluster.url() + " get a", "only on v3 keys");
+    }
+
+    @Test
+    void keepsResponseWhileTheNextCommandIsTypedUntilThatFails() {
+        put("/a", "1");
+        openDialog(access(ApiVersion.V3));
+        run("get /a");
+
+        driver.type("get --nope");
+        expect("unknown flag");
+        assertThat(text("#run-response")).isEqualTo("/a\n1\n");
+
+        driver.press(KeyCode.ENTER);
+        assertThat(text("#run-response")).isEmpty();
     }
 
     @Test

@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads and writes the bodies of {@code /v2/members}, {@code /v2/stats/self} and {@code /version}. */
-final class ClusterCodec {
+public final class ClusterCodec {
 
     private ClusterCodec() {}
 
-    static List<Member> members(JsonObject json) {
+    public static List<Member> members(JsonObject json) {
         return json.list("members", JsonObject.class).stream()
                 .map(ClusterCodec::member)
                 .toList();
     }
 
-    static Member member(JsonObject json) {
+    public static Member member(JsonObject json) {
         if (json.text("id").isEmpty()) {
             throw new IllegalArgumentException("a member has no ID");
         }

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cli.etcdctl.v2;
 
+import io.e3fx.client.cluster.Member;
 import io.e3fx.launcher.cli.etcdctl.LocalChecks;
 import io.e3fx.launcher.cli.etcdctl.v2.session.ConnectionOptions;
 import io.e3fx.launcher.cli.etcdctl.v2.session.CtlCommand;
@@ -58,6 +59,11 @@ public final class Ctl {
     /** Lets get read a key that only v3 has; see {@link CtlCommand#setV3Get}. */
     public static void setV3Get(CommandLine line, Function<String, Optional<Integer>> get) {
         line.<CtlCommand>getCommand().setV3Get(get);
+    }
+
+    /** Returns the line that {@code member list} prints for a member. */
+    public static String memberLine(Member member, boolean isLeader) {
+        return CtlMemberCommand.line(member, isLeader);
     }
 
     /** Returns the exit status for a parse error. */

@@ -170,7 +170,7 @@ final class CtlMemberCommand extends CommandGroup {
         return String.join(",", urls);
     }
 
-    private static String line(Member member, boolean isLeader) {
+    static String line(Member member, boolean isLeader) {
         if (member.isUnstarted()) {
             return member.id() + "[unstarted]: peerURLs=" + urls(member.peerUrls());
         }

@@ -454,7 +454,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Runs benchmarks instead of tests; see docs/contributing/benchmarks.md. -->
+      <!-- Runs benchmarks instead of tests; see docs/CONTRIBUTING.md. -->
       <id>bench</id>
       <properties>
         <test.excludedGroups>clients,long</test.excludedGroups>
@@ -531,7 +531,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Saves screenshots of every page to app/target/pictures instead of running tests. Needs a 2880 x 1800 display; see docs/contributing/testing.md. -->
+      <!-- Saves screenshots of every page to app/target/pictures instead of running tests. Needs a 2880 x 1800 display; see docs/CONTRIBUTING.md. -->
       <id>pictures</id>
       <properties>
         <test.excludedGroups>clients,long</test.excludedGroups>

@@ -55,7 +55,7 @@ import org.testfx.api.FxRobot;
 import org.testfx.util.WaitForAsyncUtils;
 
 /**
- * Measures changes of many keys in the app on real etcd; see docs/contributing/benchmarks.md. It checks results, but
+ * Measures changes of many keys in the app on real etcd; see docs/CONTRIBUTING.md. It checks results, but
  * not times. {@code e3fx.bench.keys} lists the sizes. The pipe needs a built {@code e3fx} script in
  * {@code e3fx.command}.
  */

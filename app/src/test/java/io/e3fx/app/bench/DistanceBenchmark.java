@@ -43,7 +43,7 @@ import org.testfx.api.FxRobot;
 
 /**
  * Measures the commands and the app on real etcd behind a slow link, and the load that they put on a busy cluster.
- * See docs/contributing/benchmarks.md. Each test can run alone; it checks results, but not times.
+ * See docs/CONTRIBUTING.md. Each test can run alone; it checks results, but not times.
  *
  * <p>{@code e3fx.bench.scales} lists the sizes to measure, in multiples of 62,000 keys with 2,000 leases. The commands
  * need GNU time, and the path of a built {@code e3fx} script in {@code e3fx.command}.

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** Takes the manual's pictures of the app with a real etcd. Needs a display; see docs/contributing/testing.md. */
+/** Takes the manual's pictures of the app with a real etcd. Needs a display; see docs/CONTRIBUTING.md. */
 @ExtendWith(FxExtension.class)
 @Needs({ETCD, CURL})
 class ManualPictures {

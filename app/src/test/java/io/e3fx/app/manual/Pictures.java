@@ -59,7 +59,7 @@ import org.testfx.framework.junit5.Start;
 
 /**
  * Takes a screenshot of each page in the light and dark themes, and checks it for unreadable text. Uses a local cluster
- * that the app starts. Needs a display; see docs/contributing/testing.md.
+ * that the app starts. Needs a display; see docs/CONTRIBUTING.md.
  */
 @ExtendWith(FxExtension.class)
 class Pictures {

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.input.KeyCombination;
@@ -44,12 +45,25 @@ class DocumentedShortcutsTest {
                         .toList());
     }
 
+    /** The page has the keys of Linux, and those of another system only if its introduction does not imply them. */
     private String row(AppCommand command, String keys) {
-        return Stream.of(OperatingSystem.LINUX, OperatingSystem.WINDOWS, OperatingSystem.MAC)
-                .map(os -> Stream.concat(Stream.of(Shortcuts.of(keys, os)), Shortcuts.second(keys, os).stream())
-                        .map(combination -> format(combination, os))
-                        .collect(Collectors.joining(", ")))
-                .collect(Collectors.joining(" | ", "| **" + texts.get(command.textKey()) + "** | ", " |"));
+        String linux = keysOn(OperatingSystem.LINUX, keys);
+        String windows = keysOn(OperatingSystem.WINDOWS, keys);
+        String mac = keysOn(OperatingSystem.MAC, keys);
+        StringJoiner exceptions = new StringJoiner("; ", " ", " ").setEmptyValue(" ");
+        if (!windows.equals(linux)) {
+            exceptions.add("Windows: " + windows);
+        }
+        if (!mac.equals(linux.replace("Ctrl", "Cmd"))) {
+            exceptions.add("macOS: " + mac);
+        }
+        return "| **%s** | %s |%s|".formatted(texts.get(command.textKey()), linux, exceptions);
+    }
+
+    private static String keysOn(OperatingSystem os, String keys) {
+        return Stream.concat(Stream.of(Shortcuts.of(keys, os)), Shortcuts.second(keys, os).stream())
+                .map(combination -> format(combination, os))
+                .collect(Collectors.joining(", "));
     }
 
     private static String format(KeyCombination keys, OperatingSystem os) {

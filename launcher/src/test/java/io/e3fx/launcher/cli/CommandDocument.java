@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /** Reads a command's documentation from docs/commands.md. */
 public final class CommandDocument {
 
-    private static final Path DOCUMENT = Path.of("..", "docs", "commands.md");
+    static final Path DOCUMENT = Path.of("..", "docs", "commands.md");
     private static final Pattern NAME = Pattern.compile("`([^`]+)`");
     private static final Pattern EXAMPLES = Pattern.compile("\\A.*\\R+```\\R([^`]*)```");
     /** An invocation ends with its line, at a redirection, or at the end of a command substitution. */
@@ -31,9 +31,9 @@ public final class CommandDocument {
                 .orElseThrow(() -> new AssertionError("no section about " + command));
     }
 
-    /** Returns the command's section, followed by that of the connection options if it links to them. */
+    /** Returns the introduction and the command's section, and that of the connection options if it links to them. */
     static String options(String command) throws IOException {
-        String own = section(command);
+        String own = Files.readString(DOCUMENT).split("(?m)^## ", 2)[0] + section(command);
         return own.contains("(#connection-options)") ? own + section("Connection") : own;
     }
 

@@ -7,6 +7,7 @@ import io.e3fx.launcher.cli.terminal.Console;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -117,12 +118,25 @@ class CommandHelpTest {
                         assertThatNoException().isThrownBy(() -> line().parseArgs(arguments.toArray(String[]::new))));
     }
 
+    @Test
+    void generatedTablesMatchHelp() throws Exception {
+        String page = Files.readString(CommandDocument.DOCUMENT).replace("\r\n", "\n");
+        String current = CommandTables.update(page, line(), commands());
+
+        if (Boolean.getBoolean("e3fx.docs.update")) {
+            Files.writeString(CommandDocument.DOCUMENT, current);
+        } else {
+            assertThat(page.lines())
+                    .as("docs/commands.md; to update it, run .ci/test CommandHelpTest -De3fx.docs.update=true")
+                    .containsExactlyElementsOf(current.lines().toList());
+        }
+    }
+
     @ParameterizedTest
     @MethodSource("commands")
     void documentsOptionsAndExitStatuses(String command) throws Exception {
         CommandLine.Model.CommandSpec spec =
                 line().getSubcommands().get(command).getCommandSpec();
-        String section = CommandDocument.section(command);
         String options = CommandDocument.options(command);
 
         for (OptionSpec option : spec.options()) {
@@ -133,7 +147,10 @@ class CommandHelpTest {
             }
         }
         for (String code : spec.usageMessage().exitCodeList().keySet()) {
-            assertThat(section).as(command + " " + code).contains("| " + code + " |");
+            String row = CommandTables.COMMON_STATUSES.contains(code)
+                    ? "| " + code + " |"
+                    : "| " + code + " | `" + command + "` |";
+            assertThat(CommandDocument.section("Exit")).contains(row);
         }
     }
 }

@@ -59,7 +59,8 @@ record Schedule(int size, int lateCount, List<Step> steps) {
             }
             Event event = events.removeLast();
             generator.add(event);
-            // docs/etcd.md lists two members whose vote may not count: one that has never received data, and one that
+            // docs/members.md lists two members whose vote may not count: one that has never received data, and one
+            // that
             // was down when the candidate was added. Let them catch up before a majority depends on them.
             boolean hasLateMembers = round == 0 && lateCount > 0;
             if (hasLateMembers || event.addsMember()) {

@@ -23,7 +23,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  * have their own section.
  *
  * <p>Each value is parsed like the flag's command-line value, regardless of its YAML type. A key without a value leaves
- * the flag unset. A file that would not mean the same here as in etcd is rejected (docs/etcd.md).
+ * the flag unset. A file that would not mean the same here as in etcd is rejected.
  */
 final class ConfigFile {
     /**

@@ -17,7 +17,7 @@ import java.util.Optional;
  * together.
  *
  * <p>The limit is the capacity of the member with the smallest heap, so no member runs out of memory on a write that
- * another accepted. The capacities are replicated, so all members reject the same writes (docs/administration.md).
+ * another accepted. The capacities are replicated, so all members reject the same writes (docs/members.md).
  *
  * @param smallestMember the member that determines the limit; empty until a member has published its capacity
  */

@@ -79,7 +79,7 @@ public final class ClientStats {
         return clients.computeIfAbsent(clients.size() < MAX_CLIENTS ? id : OTHERS, _ -> new ClientActivity(second));
     }
 
-    /** Returns the response body of {@code /e3fx/v1/admin/clients} (docs/administration.md). */
+    /** Returns the response body of {@code /e3fx/v1/admin/clients} (docs/members.md). */
     public JsonObject report(LongPredicate leaseExists) {
         long second = second();
         return JsonObject.EMPTY.with(

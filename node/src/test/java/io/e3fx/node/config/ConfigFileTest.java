@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests {@code --config-file}. The files in these tests were also tried with etcd 3.4.23; docs/etcd.md lists where it
+ * Tests {@code --config-file}. The files in these tests were also tried with etcd 3.4.23; the Javadoc of the package lists where it
  * behaves differently.
  */
 class ConfigFileTest {

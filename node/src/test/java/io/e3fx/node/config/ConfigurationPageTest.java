@@ -16,16 +16,18 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that docs/configuration.md lists the unsupported flags. {@link FlagsTest} checks the help text of the
+ * Checks that docs/members.md lists the unsupported flags. {@link FlagsTest} checks the help text of the
  * supported flags.
  */
 class ConfigurationPageTest {
-    private static final Path PAGE = Path.of("../docs/configuration.md");
+    private static final Path PAGE = Path.of("../docs/members.md");
 
     @Test
     void documentedTableMatchesFlags() throws Exception {
         List<String> onPage = Files.readAllLines(PAGE).stream()
-                .filter(line -> line.startsWith("| `"))
+                .dropWhile(line -> !line.equals("| flags | treatment |"))
+                .skip(2)
+                .takeWhile(line -> line.startsWith("|"))
                 .toList();
 
         Map<String, List<String>> namesByTreatment = new LinkedHashMap<>();

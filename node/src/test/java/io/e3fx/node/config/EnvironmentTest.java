@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests configuration by environment variables. Messages and exit statuses match etcd 3.4.23, except as listed in
- * docs/etcd.md.
+ * the Javadoc of the package.
  */
 class EnvironmentTest {
 

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * A client for the e3fx admin API of a member (docs/administration.md). Thread-safe; blocks and throws as {@link
+ * A client for the e3fx admin API of a member (docs/members.md). Thread-safe; blocks and throws as {@link
  * V2Client} does.
  */
 public final class AdminClient implements AutoCloseable {

@@ -34,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code /e3fx/v1/admin}: operations beyond etcd's API (docs/administration.md). Errors are {@code {"message":...}}.
+ * {@code /e3fx/v1/admin}: operations beyond etcd's API (docs/members.md). Errors are {@code {"message":...}}.
  * Thread-safe; nothing here blocks.
  */
 public final class AdminEndpoint implements Api {

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Handles fault injection requests. Responds with 409 unless the member was started with {@code --fault-injection}
- * (docs/administration.md). Thread-safe and non-blocking.
+ * (docs/members.md). Thread-safe and non-blocking.
  */
 final class AdminFaults {
     private static final Duration MAX_DELAY = Duration.ofMinutes(1);

@@ -38,7 +38,7 @@ class RpcPermissionsTest {
      *
      * <p>The test roles grant access to the keys that start with "a". The key "ae/7" is attached to lease 7, and is the
      * leader key of the election "ae". The Status row differs from etcd 3.5.30, which requires root for that method
-     * (docs/etcd.md).
+     * (docs/members.md).
      */
     private static final String TABLE = """
             KV/Range                   | READ      | ANYONE | key: "a"

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <li>(b) a write with a foreign {@code Origin}, for browsers that send only that header;
  * <li>(c) on loopback, a {@code Host} with an unknown dotted name, which indicates DNS rebinding. IP addresses,
  *     single-label names, and this machine's names under {@code localhost} and {@code internal} are accepted, because
- *     they cannot be registered on the internet (docs/etcd.md).
+ *     they cannot be registered on the internet.
  * </ul>
  *
  * <p>{@code *}, the default of {@code --cors} and {@code --host-whitelist}, does not disable these checks. Immutable.

@@ -13,6 +13,7 @@ import io.e3fx.launcher.cluster.ClusterMove;
 import io.e3fx.launcher.cluster.ExtraFlags;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MemberQuota;
+import io.e3fx.launcher.cluster.MovePorts;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
@@ -130,7 +131,7 @@ public record SettingsDialogs(
 
     /** Asks for another first port, moves the cluster there, and then runs {@code moved}. */
     public void move(Runnable moved) {
-        background.run(() -> ClusterMove.freeFirstPort(cluster.folder()), free -> {
+        background.run(() -> MovePorts.freeFirstPort(cluster.folder()), free -> {
             int members = cluster.state().members().size();
             PortField port = new PortField(free, texts);
             new Form(host.window(), Icon.CLUSTER, texts, "moveCluster", cluster.name())

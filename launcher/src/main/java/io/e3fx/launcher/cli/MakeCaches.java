@@ -4,7 +4,7 @@ import io.e3fx.files.Folders;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cluster.AotOutput;
-import io.e3fx.launcher.cluster.NodeCache;
+import io.e3fx.launcher.cluster.NodeCacheFile;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.UserCaches;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -139,8 +139,9 @@ public final class MakeCaches {
             return false;
         }
         boolean isNode = program.equals(NODE);
-        Path cache =
-                isNode ? NodeCache.file(runtime.nodeLib(), runtime.javaHome()) : destination.resolve(program + ".aot");
+        Path cache = isNode
+                ? NodeCacheFile.of(runtime.nodeLib(), runtime.javaHome())
+                : destination.resolve(program + ".aot");
         Optional<Path> candidate = previous.find(cache);
         // The name of the members' cache already identifies the runtime.
         boolean isUsable = candidate.isPresent() && (isNode || isAccepted(program, candidate.get()));
@@ -219,7 +220,7 @@ public final class MakeCaches {
     /** Returns the files of a source build on which a program's cache depends. */
     static List<Path> inputs(Path lib, String program, OperatingSystem os) throws IOException {
         if (program.equals(NODE)) {
-            return NodeCache.inputs(lib.resolve("node"));
+            return NodeCacheFile.inputs(lib.resolve("node"));
         }
         List<Path> inputs = new ArrayList<>(jarsOf(lib.resolve("app"), program, os));
         inputs.add(lib.resolve("app", program + ".options"));

@@ -106,7 +106,7 @@ record AdminCommands(ClusterStatus status, MemberAdmins admins, Consumer<Cluster
     private MemberAdmin admin(String name) throws ClusterException {
         ClusterStatus.ObservedMember observed = status.require(name);
         return switch (observed.state()) {
-            case ProcessState.Up _ -> admins.of(observed.member());
+            case ProcessState.Up _ -> MemberAdmin.of(observed.member(), admins);
             case ProcessState.Paused _ ->
                 throw new ClusterException(name + " is paused: resume it with 'resume " + name + "'");
             case ProcessState.Stopped _, ProcessState.Failed _ -> throw NodeProcess.notRunning(name);

@@ -51,7 +51,7 @@ public record AuthRecord(Path folder) {
             ClusterRecord saved = new ClusterFiles(folder).saveAuth(auth);
             new ClusterSecrets(ClusterLayout.of(folder, saved).access()).updateCurlConfig();
         } catch (IOException e) {
-            throw ClusterOpening.unusable(folder, e);
+            throw ClusterException.unusable(folder, e);
         }
     }
 

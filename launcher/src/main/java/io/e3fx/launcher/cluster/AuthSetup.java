@@ -40,7 +40,7 @@ public final class AuthSetup {
                 secrets.markAuthEnabled();
                 return;
             } catch (IOException e) {
-                throw ClusterOpening.unusable(access.folder(), e);
+                throw ClusterException.unusable(access.folder(), e);
             } catch (EtcdException e) {
                 if (System.nanoTime() - end > 0
                         || (e instanceof RejectedException rejected

@@ -1,17 +1,13 @@
 package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.files.Folders;
-import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
+import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.spec.ClusterName;
-import io.e3fx.launcher.cluster.spec.MemberPorts;
 import io.e3fx.os.NativeText;
 import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,7 +89,9 @@ public record ClusterHome(Path root) {
      * @throws IOException if the directory cannot be read
      */
     public List<KnownCluster> clusters() throws IOException {
-        return clustersIn(root.resolve("clusters"));
+        return ClusterFiles.clustersIn(root.resolve("clusters")).stream()
+                .map(KnownCluster::new)
+                .toList();
     }
 
     /** Returns the cluster that has a member process at one of the addresses, if any can be read. Sends nothing. */
@@ -107,38 +105,9 @@ public record ClusterHome(Path root) {
         }
     }
 
-    /** Returns the clusters in the given directory, sorted by name. */
-    private static List<KnownCluster> clustersIn(Path clusters) throws IOException {
-        return Folders.children(clusters).stream()
-                .filter(folder -> ClusterName.isValid(folder.getFileName().toString()))
-                .map(KnownCluster::new)
-                .filter(KnownCluster::exists)
-                .sorted(Comparator.comparing(KnownCluster::name))
-                .toList();
-    }
-
     private static Optional<Path> variable(Map<String, String> environment, String name) {
         return Optional.ofNullable(environment.get(name))
                 .filter(value -> !value.isBlank())
                 .map(Path::of);
-    }
-
-    /**
-     * Collects the ports of all clusters except the given one. Reads each cluster's file once, and skips corrupt files.
-     *
-     * @throws IOException if the parent directory cannot be read
-     */
-    public static OtherClusterPorts portsOfOtherClusters(Path folder) throws IOException {
-        Path own = folder.toAbsolutePath();
-        Map<Integer, String> owners = new HashMap<>();
-        for (KnownCluster other : clustersIn(OtherClusterPorts.clustersFolder(own))) {
-            if (!other.folder().equals(own)) {
-                for (MemberPorts ports : other.ports()) {
-                    owners.putIfAbsent(ports.clientPort(), other.name());
-                    owners.putIfAbsent(ports.peerPort(), other.name());
-                }
-            }
-        }
-        return new OtherClusterPorts(owners);
     }
 }

@@ -8,18 +8,15 @@ import io.e3fx.launcher.cluster.files.ClustersLock;
 import io.e3fx.launcher.cluster.files.ProcessTable;
 import io.e3fx.launcher.cluster.ports.PortPlan;
 import io.e3fx.launcher.cluster.ports.PortProbe;
-import io.e3fx.launcher.cluster.process.Signals;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
-import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.Security;
-import io.e3fx.os.SystemError;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -48,9 +45,6 @@ record ClusterOpening(
         List<ClusterEvent> portShifts,
         Map<String, ProcessHandle> runningProcesses) {
 
-    /** How long orphaned members may take to exit and release their ports. */
-    private static final Duration ORPHANS_DEADLINE = Duration.ofSeconds(6);
-
     private static final Duration PAUSE = Duration.ofMillis(100);
 
     ClusterOpening {
@@ -72,12 +66,11 @@ record ClusterOpening(
     /** Like {@link #of}, but replaces the data of the stopped cluster. The old data stays until the new is on disk. */
     static ClusterOpening replacing(Path folder, ClusterSpec spec) throws ClusterException, InterruptedException {
         return of(folder, (files, lock) -> {
-            KnownCluster known = new KnownCluster(folder);
-            requireStopped(files, known.name());
+            Orphans.requireStopped(files, String.valueOf(folder.getFileName()));
             DataReplacement replacement = new DataReplacement(files);
             ClusterOpening opening;
             try {
-                Optional<ClusterRecord> stored = known.isReadable() ? files.record() : Optional.empty();
+                Optional<ClusterRecord> stored = files.isReadable() ? files.record() : Optional.empty();
                 opening = bootstrap(
                         files, replacement.stage(), lock, stored.map(old -> old.withoutRemoved(folder)), spec);
             } catch (IOException | ClusterException | InterruptedException e) {
@@ -99,7 +92,7 @@ record ClusterOpening(
             return opening;
         } catch (IOException e) {
             opening.release();
-            throw unusable(folder, e);
+            throw ClusterException.unusable(folder, e);
         }
     }
 
@@ -140,7 +133,7 @@ record ClusterOpening(
             held = Optional.empty();
             return opening;
         } catch (IOException e) {
-            throw unusable(folder, e);
+            throw ClusterException.unusable(folder, e);
         } finally {
             held.ifPresent(ClusterOpening::closeQuietly);
         }
@@ -191,8 +184,8 @@ record ClusterOpening(
         }
         // Hold the lock until the ports are saved, so that no other process selects the same ports.
         try (ClustersLock _ = ClustersLock.acquire(files.clustersFolder())) {
-            PortPlan plan = PortPlan.bootstrapping(
-                    wanted.ports(), ClusterHome.portsOfOtherClusters(files.folder()), PortProbe.of(settings));
+            PortPlan plan =
+                    PortPlan.bootstrapping(wanted.ports(), files.portsOfOtherClusters(), PortProbe.of(settings));
             ClusterRecord cluster = plan.applyTo(wanted).with(settings.withNewToken());
             Seeding.begin(target, spec);
             Files.deleteIfExists(secrets(target.folder(), cluster).authMarker());
@@ -244,7 +237,7 @@ record ClusterOpening(
             throws IOException, ClusterException, InterruptedException {
         Map<String, ProcessHandle> runningProcesses = findProcesses(stored, files.processTable());
         if (!files.isDetached()) {
-            awaitExit(runningProcesses.values());
+            Orphans.awaitExit(runningProcesses.values());
             runningProcesses = Map.of();
         }
         Set<String> toCheck = new LinkedHashSet<>(starting);
@@ -259,8 +252,7 @@ record ClusterOpening(
             return new ClusterOpening(files, lock, stored, List.of(), runningProcesses);
         }
         try (ClustersLock _ = ClustersLock.acquire(files.clustersFolder())) {
-            PortPlan plan =
-                    PortPlan.restarting(stored, toCheck, ClusterHome.portsOfOtherClusters(files.folder()), probe);
+            PortPlan plan = PortPlan.restarting(stored, toCheck, files.portsOfOtherClusters(), probe);
             ClusterRecord cluster = plan.applyTo(stored);
             // Record the ports while holding the lock, so that other commands see them as taken.
             files.save(cluster);
@@ -309,27 +301,6 @@ record ClusterOpening(
         }
     }
 
-    /**
-     * Ensures that no member is running. Members that have lost their owner exit automatically unless the cluster is
-     * detached, so this method waits for them.
-     *
-     * @throws ClusterException if detached members are running
-     */
-    static void requireStopped(ClusterFiles files, String name) throws ClusterException, InterruptedException {
-        List<ProcessHandle> running = files.runningProcesses();
-        if (files.isDetached() && !running.isEmpty()) {
-            throw new ClusterException("cluster '" + name + "' is running: stop it with 'e3fx down " + name + "'");
-        }
-        awaitExit(running);
-    }
-
-    static ClusterException unusable(Path folder, IOException e) {
-        String remedy =
-                SystemError.fullDiskIn(ClusterException.reason(e)).isPresent() ? "; free disk space and try again" : "";
-        return new ClusterException(
-                ClusterRejection.of(ClusterRejection.Reason.FOLDER, folder, ClusterException.reason(e) + remedy), e);
-    }
-
     private static Map<String, ProcessHandle> findProcesses(ClusterRecord stored, ProcessTable runs) {
         Map<String, ProcessHandle> runningProcesses = new LinkedHashMap<>();
         for (ClusterRecord.Entry member : stored.members()) {
@@ -340,26 +311,12 @@ record ClusterOpening(
         return runningProcesses;
     }
 
-    /** Waits for orphaned members to exit. Kills those that are paused or miss the deadline. */
-    static void awaitExit(Iterable<ProcessHandle> orphans) throws InterruptedException {
-        long end = System.nanoTime() + ORPHANS_DEADLINE.toNanos();
-        for (ProcessHandle orphan : orphans) {
-            if (Signals.isPaused(orphan.pid())) {
-                orphan.destroyForcibly();
-            }
-            if (!NodeProcess.exitsWithin(orphan, Duration.ofNanos(Math.max(0, end - System.nanoTime())))) {
-                orphan.destroyForcibly();
-                orphan.onExit().join();
-            }
-        }
-    }
-
     /**
      * Waits until the members' ports are free. If the previous owner was just killed, its members may still be exiting.
      */
     private static void awaitPorts(ClusterRecord cluster, Set<String> members) throws InterruptedException {
         PortProbe probe = PortProbe.ofLoopback();
-        long end = System.nanoTime() + ORPHANS_DEADLINE.toNanos();
+        long end = System.nanoTime() + Orphans.DEADLINE.toNanos();
         while (PortPlan.isAnyBusy(cluster.ports(), members, probe) && System.nanoTime() < end) {
             Thread.sleep(PAUSE);
         }

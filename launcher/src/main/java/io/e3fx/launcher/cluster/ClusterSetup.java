@@ -80,7 +80,7 @@ public record ClusterSetup(Path folder) {
         try {
             Files.deleteIfExists(file());
         } catch (IOException e) {
-            throw ClusterOpening.unusable(folder, e);
+            throw ClusterException.unusable(folder, e);
         }
     }
 

@@ -68,7 +68,7 @@ public final class ControlRelay {
 
     private static OwnerLink start(ClusterFiles files) throws ClusterException, IOException, InterruptedException {
         NodeRuntime runtime = NodeRuntime.find();
-        Process process = NodeCommand.processBuilder(command(files.folder(), runtime))
+        Process process = ChildJvm.processBuilder(command(files.folder(), runtime))
                 .directory(runtime.javaHome().toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -118,7 +118,7 @@ public final class ControlRelay {
             port.open();
             // Connect now, so that the first call is as fast as the others.
             for (MemberLayout member : cluster.readStatus().awake()) {
-                var _ = admins.of(member).faults();
+                var _ = MemberAdmin.of(member, admins).faults();
             }
             long lastRunningNanos = System.nanoTime();
             // The detached marker is briefly missing while a command starts the first member, so look twice.

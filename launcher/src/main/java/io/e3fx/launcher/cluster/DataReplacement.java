@@ -81,7 +81,7 @@ record DataReplacement(ClusterFiles files) {
 
     private void deleteData() throws IOException {
         Set<Path> kept = new HashSet<>(List.of(files.lock(), folder(COMMITTED)));
-        if (new KnownCluster(files.folder()).isReadable()) {
+        if (files.isReadable()) {
             kept.addAll(files.configuration());
         }
         for (Path child : children(files.folder())) {

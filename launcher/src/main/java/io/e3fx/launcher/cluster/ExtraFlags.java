@@ -97,9 +97,8 @@ public final class ExtraFlags {
         List<String> command =
                 NodeRuntime.find().command(List.of("-De3fx.checkFlags=true", "-Xlog:disable"), arguments);
         try {
-            Process process = NodeCommand.processBuilder(command)
-                    .redirectErrorStream(true)
-                    .start();
+            Process process =
+                    ChildJvm.processBuilder(command).redirectErrorStream(true).start();
             String output = awaitOutput(process, CHECK_TIMEOUT);
             List<String> errors = output.lines()
                     .filter(line -> !line.contains(" has no effect"))

@@ -34,8 +34,8 @@ public final class FreshStart {
     /** Checks the spec against the disk, and the settings that outlast the data. Changes nothing, so the cluster may be running. */
     public static FreshStart check(KnownCluster cluster, ClusterSpec spec)
             throws ClusterException, InterruptedException {
-        Optional<ClusterRecord> stored =
-                cluster.isReadable() ? new ClusterFiles(cluster.folder()).record() : Optional.empty();
+        ClusterFiles files = new ClusterFiles(cluster.folder());
+Optional<ClusterRecord> stored = files.isReadable() ? files.record() : Optional.empty();
         ClusterSettings settings =
                 stored.map(ClusterRecord::settings).orElse(ClusterSettings.NONE).changedBy(spec);
         int members = spec.initialRecord(stored).members().size();
@@ -58,7 +58,7 @@ public final class FreshStart {
         try {
             return InitialRevisions.afterReset(new ClusterFiles(cluster.folder()));
         } catch (IOException e) {
-            throw ClusterOpening.unusable(cluster.folder(), e);
+            throw ClusterException.unusable(cluster.folder(), e);
         }
     }
 

@@ -16,6 +16,7 @@ import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.FaultFile;
 import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
+import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
 import io.e3fx.launcher.cluster.ports.PortProbe;
 import io.e3fx.launcher.cluster.process.DetachedProcess;
 import io.e3fx.launcher.cluster.process.ProcessState;
@@ -29,7 +30,6 @@ import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
-import io.e3fx.launcher.cluster.spec.MemberPorts;
 import io.e3fx.launcher.cluster.spec.NotRunningException;
 import io.e3fx.launcher.cluster.spec.OwnerLeavingException;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
@@ -313,7 +313,7 @@ public final class KnownCluster {
             var _ = new AuthRecord(folder).reconcile(status);
             return login;
         } catch (IOException e) {
-            throw ClusterOpening.unusable(folder, e);
+            throw ClusterException.unusable(folder, e);
         }
     }
 
@@ -343,8 +343,8 @@ public final class KnownCluster {
             throws ClusterException, InterruptedException {
         var _ = ExtraFlags.check(flags);
         try (FileChannel _ = OwnerLock.acquire(files)) {
-            ClusterOpening.requireStopped(files, name());
-            ClusterRecord record = ClusterMove.record(files);
+            Orphans.requireStopped(files, name());
+            ClusterRecord record = files.recordWithRemovedLast();
             // The new address is stored last, so that a rejected port neither exposes the cluster nor resets its auth.
             ClusterSpec interim = access.listen().isPresent() ? ClusterSpec.ANY.unshared() : ClusterSpec.ANY;
             ClusterRecord changed = record.with(
@@ -361,7 +361,7 @@ public final class KnownCluster {
                 storeAccess(access);
             }
         } catch (IOException e) {
-            throw ClusterOpening.unusable(folder, e);
+            throw ClusterException.unusable(folder, e);
         }
     }
 
@@ -369,10 +369,10 @@ public final class KnownCluster {
     public void configureAccess(ClusterSpec access) throws ClusterException, InterruptedException {
         var _ = readStatus();
         try (FileChannel _ = OwnerLock.acquire(files)) {
-            ClusterOpening.requireStopped(files, name());
+            Orphans.requireStopped(files, name());
             storeAccess(access);
         } catch (IOException e) {
-            throw ClusterOpening.unusable(folder, e);
+            throw ClusterException.unusable(folder, e);
         }
     }
 
@@ -395,8 +395,8 @@ public final class KnownCluster {
             return;
         }
         try (FileChannel own = OwnerLock.acquire(files)) {
-            ClusterOpening.requireStopped(files, name());
-            if (extent == Extent.DATA && isReadable()) {
+            Orphans.requireStopped(files, name());
+            if (extent == Extent.DATA && files.isReadable()) {
                 ClusterRecord stored = files.record().orElseThrow();
                 ClusterRecord current = stored.withoutRemoved(folder);
                 new DataReplacement(files).clear();
@@ -428,23 +428,9 @@ public final class KnownCluster {
         }
     }
 
-    boolean isReadable() {
-        try {
-            return files.record().isPresent();
-        } catch (ClusterException _) {
-            return false;
-        }
-    }
-
-    /** Returns the members' ports, or an empty list if the cluster does not exist or its file is corrupt. */
-    List<MemberPorts> ports() {
-        try {
-            return files.record().stream()
-                    .flatMap(cluster -> cluster.ports().values().stream())
-                    .toList();
-        } catch (ClusterException _) {
-            return List.of();
-        }
+    /** Collects the ports of the other clusters in the same home. */
+    public OtherClusterPorts portsOfOtherClusters() throws IOException {
+        return files.portsOfOtherClusters();
     }
 
     /**
@@ -457,7 +443,7 @@ public final class KnownCluster {
 
     /** Whether a member that has a process is at this address. Sends nothing. */
     public boolean runsAt(Endpoint address) {
-        if (ports().stream().noneMatch(ports -> ports.clientPort() == address.port())) {
+        if (files.ports().stream().noneMatch(ports -> ports.clientPort() == address.port())) {
             return false;
         }
         try {
@@ -512,7 +498,7 @@ public final class KnownCluster {
         try {
             AtomicFile.write(files.keepRunningFile(), keepsRunning + "\n");
         } catch (IOException e) {
-            throw ClusterOpening.unusable(folder, e);
+            throw ClusterException.unusable(folder, e);
         }
     }
 
@@ -559,7 +545,7 @@ public final class KnownCluster {
 
     /** Spares an owner from connecting to its own port. The lock alone is also held to configure or wipe a cluster. */
     private boolean isOwnedHere() {
-        return OwnerLock.isHeldHere(files)
+        return OwnerLockFile.isHeldHere(files)
                 && Files.exists(files.commandPortFile())
                 && files.ownerPid()
                         .equals(OptionalLong.of(ProcessHandle.current().pid()));
@@ -581,10 +567,10 @@ public final class KnownCluster {
             List<ProcessHandle> running = files.runningProcesses();
             files.clearDetached();
             running.forEach(member -> DetachedProcess.requestStop(member, files.detachedMarker()));
-            ClusterOpening.awaitExit(running);
+            Orphans.awaitExit(running);
             return running.isEmpty() ? NOTHING_RAN : CommandHandler.ALL_STOPPED;
         } catch (IOException e) {
-            throw ClusterOpening.unusable(folder, e);
+            throw ClusterException.unusable(folder, e);
         }
     }
 

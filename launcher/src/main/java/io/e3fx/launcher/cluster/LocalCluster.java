@@ -161,7 +161,7 @@ public final class LocalCluster implements AutoCloseable {
             return cluster;
         } catch (IOException e) {
             opening.release();
-            throw ClusterOpening.unusable(opening.files().folder(), e);
+            throw ClusterException.unusable(opening.files().folder(), e);
         }
     }
 

@@ -38,6 +38,10 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits, Optional<Mem
         return new MemberAdmin(member, ClientLimits.defaults());
     }
 
+    static MemberAdmin of(MemberLayout member, MemberAdmins shared) {
+        return new MemberAdmin(member, ClientLimits.defaults(), Optional.of(shared));
+    }
+
     /** Returns an instance whose timeout is long enough for taking a snapshot. */
     static MemberAdmin forSnapshot(MemberLayout member) {
         ClientLimits limits = ClientLimits.defaults();
@@ -187,7 +191,7 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits, Optional<Mem
 
     private <T> T send(Request<T> request) throws IOException, EtcdException, InterruptedException {
         if (shared.isPresent()) {
-            return request.send(shared.get().client(this));
+            return request.send(shared.get().client(member.name(), token(), this::client));
         }
         try (AdminClient admin = client()) {
             return request.send(admin);

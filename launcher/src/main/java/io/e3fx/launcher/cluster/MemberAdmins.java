@@ -1,12 +1,9 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.client.ClientLimits;
 import io.e3fx.client.admin.AdminClient;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Keeps one admin client per member, so that a request needs no new connection or TLS handshake. A client is replaced
@@ -16,26 +13,26 @@ public final class MemberAdmins implements AutoCloseable {
 
     private record Kept(String token, AdminClient client) {}
 
+    @FunctionalInterface
+    interface Opener {
+        AdminClient open() throws IOException;
+    }
+
     // Both fields are guarded by this.
     private final Map<String, Kept> clients = new HashMap<>();
     private boolean isClosed;
 
-    MemberAdmin of(MemberLayout member) {
-        return new MemberAdmin(member, ClientLimits.defaults(), Optional.of(this));
-    }
-
     /** Returns the member's client, which the caller must not close. */
-    synchronized AdminClient client(MemberAdmin admin) throws IOException {
+    synchronized AdminClient client(String member, String token, Opener opener) throws IOException {
         if (isClosed) {
             throw new IOException("the admin token: the cluster was closed");
         }
-        String token = admin.token();
-        Kept kept = clients.get(admin.member().name());
+        Kept kept = clients.get(member);
         if (kept != null && kept.token().equals(token)) {
             return kept.client();
         }
-        AdminClient client = admin.client();
-        clients.put(admin.member().name(), new Kept(token, client));
+        AdminClient client = opener.open();
+        clients.put(member, new Kept(token, client));
         if (kept != null) {
             kept.client().close();
         }

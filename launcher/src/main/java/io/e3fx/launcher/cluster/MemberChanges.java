@@ -2,6 +2,7 @@ package io.e3fx.launcher.cluster;
 
 import io.e3fx.client.cluster.Member;
 import io.e3fx.files.Folders;
+import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClustersLock;
 import io.e3fx.launcher.cluster.logs.NodeLog;
 import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
@@ -107,7 +108,7 @@ final class MemberChanges {
                 return false;
             }
             if (entry.unfinished().isPresent()) {
-                throw unfinishedChange(entry);
+                throw entry.unfinishedError();
             }
             // An owner that has just adopted the learner has not polled it yet.
             cluster.awaitStart(List.of(cluster.member(name)), JOIN_DEADLINE, JOIN_DEADLINE);
@@ -219,7 +220,7 @@ final class MemberChanges {
             PortPlan plan = PortPlan.joining(
                     cluster.record(),
                     name,
-                    ClusterHome.portsOfOtherClusters(folder),
+                    new ClusterFiles(folder).portsOfOtherClusters(),
                     PortProbe.of(cluster.record().settings()));
             plan.shifts().forEach(cluster::emit);
             MemberPorts ports = plan.ports().firstEntry().getValue();
@@ -239,7 +240,7 @@ final class MemberChanges {
         Path folder = cluster.layout().folder();
         try (ClustersLock _ = ClustersLock.acquire(OtherClusterPorts.clustersFolder(folder))) {
             ClusterRecord record = cluster.record();
-            PortPlan plan = PortPlan.restarting(record, List.of(name), ClusterHome.portsOfOtherClusters(folder), probe);
+            PortPlan plan = PortPlan.restarting(record, List.of(name), new ClusterFiles(folder).portsOfOtherClusters(), probe);
             Entry moved = plan.applyTo(record).entry(name);
             if (!moved.equals(record.entry(name))) {
                 cluster.putEntry(moved);
@@ -442,16 +443,8 @@ final class MemberChanges {
         Optional<Entry> other =
                 record.unfinished().filter(entry -> !entry.name().equals(name));
         if (other.isPresent()) {
-            throw unfinishedChange(other.get());
+            throw other.get().unfinishedError();
         }
-    }
-
-    /** Returns the error that tells the user how to finish the member's pending change. */
-    static ClusterException unfinishedChange(Entry member) {
-        boolean isLeaving = member.unfinished().orElseThrow() instanceof Unfinished.Leaving;
-        return new ClusterException(ClusterRejection.of(
-                isLeaving ? ClusterRejection.Reason.REMOVAL_UNFINISHED : ClusterRejection.Reason.JOIN_UNFINISHED,
-                member.name()));
     }
 
     private void require(MembershipChange change, String name) throws ClusterException, InterruptedException {

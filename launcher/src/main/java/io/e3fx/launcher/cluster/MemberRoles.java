@@ -169,7 +169,7 @@ public final class MemberRoles {
     private List<View> views(MemberAdmins admins) throws InterruptedException {
         List<View> views = new ArrayList<>();
         for (MemberLayout member : status.awake()) {
-            MemberAdmin admin = admins.of(member);
+            MemberAdmin admin = MemberAdmin.of(member, admins);
             Optional<RaftStatus> raft = admin.raft();
             if (raft.isPresent()) {
                 boolean isIsolated = admin.faults().stream()

@@ -1,7 +1,5 @@
 package io.e3fx.launcher.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
@@ -17,7 +15,6 @@ import io.e3fx.client.v2.ReadOption;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.files.AtomicFile;
-import io.e3fx.files.Digests;
 import io.e3fx.launcher.cluster.logs.LogTail;
 import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
 import io.e3fx.launcher.cluster.ports.PortPlan;
@@ -33,11 +30,8 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -51,9 +45,6 @@ import java.util.stream.Stream;
  * different runtime, but not a changed jar.
  */
 public final class NodeCache {
-    private static final String FILE_PREFIX = "node-";
-    private static final String FILE_SUFFIX = ".aot";
-
     /**
      * The base port of the temporary cluster that is run to train the AOT cache. Other programs are unlikely to use
      * this port.
@@ -61,12 +52,6 @@ public final class NodeCache {
     private static final int BASE_PORT = 21379;
 
     private static final int MEMBERS = 3;
-
-    /**
-     * The length of the jars' fingerprint, which is part of the cache's file name. With 64 bits, a collision is
-     * practically impossible.
-     */
-    private static final int FINGERPRINT_BYTES = 8;
 
     /** A member that records a cache starts very slowly on a busy machine. One that exits is noticed at once. */
     private static final Duration READY_DEADLINE = Duration.ofMinutes(5);
@@ -105,47 +90,6 @@ public final class NodeCache {
     }
 
     /**
-     * Returns the path of the cache for exactly these jars, JVM options and Java runtime. The file is next to the jars
-     * or in the {@link UserCaches}, and may not exist.
-     *
-     * <p>The file name contains a hash of the sizes and modification times of those inputs. Times are truncated to
-     * seconds, the precision that installation packages store and that the JVM checks. The runtime's time is left out,
-     * because a reinstalled JDK can still use the cache.
-     *
-     * @throws IOException if the jars or the runtime's module image cannot be read
-     */
-    public static Path file(Path nodeLib, Path javaHome) throws IOException {
-        MessageDigest digest = Digests.sha256();
-        String java = System.getProperty("java.vm.version") + " " + Files.size(javaHome.resolve("lib", "modules"));
-        digest.update(java.getBytes(UTF_8));
-        for (Path file : inputs(nodeLib)) {
-            BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
-            String line = "%n%s %d %d"
-                    .formatted(
-                            file.getFileName(),
-                            attributes.size(),
-                            attributes.lastModifiedTime().to(TimeUnit.SECONDS));
-            digest.update(line.getBytes(UTF_8));
-        }
-        String fingerprint = HexFormat.of().formatHex(digest.digest(), 0, FINGERPRINT_BYTES);
-        return folder(nodeLib).resolve(FILE_PREFIX + fingerprint + FILE_SUFFIX);
-    }
-
-    private static Path folder(Path nodeLib) {
-        return UserCaches.configuredFolder().orElse(nodeLib);
-    }
-
-    /** Returns the jars and the option file on which the cache depends, in a fixed order. */
-    public static List<Path> inputs(Path nodeLib) throws IOException {
-        try (Stream<Path> files = Files.list(nodeLib)) {
-            Stream<Path> jars =
-                    files.filter(file -> file.toString().endsWith(".jar")).sorted();
-            return Stream.concat(jars, Stream.of(nodeLib.resolve(NodeRuntime.JVM_OPTIONS)))
-                    .toList();
-        }
-    }
-
-    /**
      * Creates the cache by starting three members and profiling one of them under {@code traffic}. Blocks.
      *
      * @param runtime the runtime to train
@@ -166,13 +110,13 @@ public final class NodeCache {
         ClusterLayout layout = ClusterLayout.of(scratch, ClusterRecord.bootstrap(plan.ports()));
         NodeCache training = new NodeCache(without, layout);
         try {
-            Path file = file(runtime.nodeLib(), runtime.javaHome());
-            Path output = scratch.resolve("trained" + FILE_SUFFIX);
+            Path file = NodeCacheFile.of(runtime.nodeLib(), runtime.javaHome());
+            Path output = scratch.resolve("trained" + NodeCacheFile.FILE_SUFFIX);
             AotOutput aot = new AotOutput(output);
             training.start(aot);
             training.train(traffic, warnings);
             training.finish(aot);
-            Path folder = folder(runtime.nodeLib());
+            Path folder = NodeCacheFile.folder(runtime.nodeLib());
             deleteCaches(folder);
             // Move to a temporary name first. A move between file systems copies the file, and a starting member must
             // not see a partial copy.
@@ -188,7 +132,8 @@ public final class NodeCache {
 
     /** Deletes the caches of earlier jars, which are never used again and take about 60 MB each. */
     private static void deleteCaches(Path folder) throws IOException {
-        try (DirectoryStream<Path> caches = Files.newDirectoryStream(folder, FILE_PREFIX + "*" + FILE_SUFFIX)) {
+        try (DirectoryStream<Path> caches =
+                Files.newDirectoryStream(folder, NodeCacheFile.FILE_PREFIX + "*" + NodeCacheFile.FILE_SUFFIX)) {
             for (Path cache : caches) {
                 Files.delete(cache);
             }

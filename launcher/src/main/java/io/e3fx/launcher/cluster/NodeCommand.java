@@ -7,12 +7,14 @@ import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.Security;
+import java.io.IOException;
+import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.Properties;
 import java.util.regex.Pattern;
 
 /**
@@ -35,10 +37,6 @@ public record NodeCommand(List<String> arguments, List<String> ownedOptions, Pat
 
     /** Enables the member's fault injection API. Omitted from the command line for a manual start. */
     private static final String FAULT_INJECTION = "--fault-injection";
-
-    /** Variables that members must not inherit: JVM options, jpackage's launcher state and systemd's notify socket. */
-    private static final Set<String> EXCLUDED_VARIABLES =
-            Set.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS", "_JPACKAGE_LAUNCHER", "NOTIFY_SOCKET");
 
     /** Half of etcd's default, because local members communicate over loopback. It is five default heartbeats. */
     private static final String ELECTION_MILLIS = "500";
@@ -107,7 +105,7 @@ public record NodeCommand(List<String> arguments, List<String> ownedOptions, Pat
                 "--initial-cluster-state",
                 initialClusterState(member)));
         if (cluster.settings().hasMoved()) {
-            flags.add("--moved-peer-urls=" + ClusterMove.peerUrls(cluster));
+            flags.add("--moved-peer-urls=" + movedPeerUrls(cluster));
         }
         // If the user sets one timing or compaction flag, omit our defaults for the related flags too, so that the
         // user's flag behaves as it does in etcd.
@@ -192,12 +190,33 @@ public record NodeCommand(List<String> arguments, List<String> ownedOptions, Pat
      * inherit the environment variables that configure etcd or the JVM.
      */
     ProcessBuilder processBuilder() {
-        return processBuilder(ownedArguments());
+        return ChildJvm.processBuilder(ownedArguments());
     }
 
-    static ProcessBuilder processBuilder(List<String> command) {
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_") || EXCLUDED_VARIABLES.contains(name));
-        return builder;
+    /**
+     * Returns the value of {@code --moved-peer-urls}. An added member is listed by its ID, because a lagging peer may not
+     * know its name, and a later member may reuse it.
+     */
+    private static String movedPeerUrls(ClusterLayout cluster) {
+        List<String> entries = new ArrayList<>();
+        for (MemberLayout member : cluster.members()) {
+            Optional<String> key = switch (member.origin()) {
+                case INITIAL -> Optional.of(member.name());
+                case JOINED, LEARNER -> joinedId(member);
+            };
+            key.ifPresent(text -> entries.add(text + "=" + member.peerUrl()));
+        }
+        return String.join(",", entries);
+    }
+
+    private static Optional<String> joinedId(MemberLayout member) {
+        try (Reader in = Files.newBufferedReader(member.dataDirectory().resolve("member", "identity"))) {
+            Properties identity = new Properties();
+            identity.load(in);
+            return Optional.ofNullable(identity.getProperty("member"));
+        } catch (IOException | IllegalArgumentException _) {
+            // Without its identity, the member can only join again, at its current URL.
+            return Optional.empty();
+        }
     }
 }

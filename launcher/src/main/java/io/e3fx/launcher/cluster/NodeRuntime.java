@@ -24,9 +24,6 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
 
     private static final String JARS = "node-*.jar";
 
-    /** The name of the {@code java} argument file in the jar directory. The start scripts use it too. */
-    static final String JVM_OPTIONS = "jvm.options";
-
     /**
      * Returns this process's Java runtime with the node's jars. The jars are in the directory given by the system
      * property {@code e3fx.node.lib}, or else in {@code ../node} relative to the launcher's jar.
@@ -70,7 +67,7 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
 
     private static Optional<Path> cache(Path nodeLib, Path javaHome) {
         try {
-            return Optional.of(NodeCache.file(nodeLib, javaHome)).filter(Files::isReadable);
+            return Optional.of(NodeCacheFile.of(nodeLib, javaHome)).filter(Files::isReadable);
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -98,7 +95,7 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
     public List<String> command(List<String> jvmOptions, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(java().toString());
-        command.add("@" + nodeLib().resolve(JVM_OPTIONS));
+        command.add("@" + nodeLib().resolve(NodeCacheFile.JVM_OPTIONS));
         cache.ifPresent(file -> command.add("-XX:AOTCache=" + file));
         command.addAll(jvmOptions);
         command.add("-jar");
@@ -112,7 +109,7 @@ public record NodeRuntime(Path javaHome, Path nodeJar, Optional<Path> cache) {
         List<String> command = new ArrayList<>(List.of(java().toString()));
         command.addAll(jvmOptions);
         command.addAll(List.of("-cp", nodeJar.toString(), mainClass));
-        return NodeCommand.processBuilder(command);
+        return ChildJvm.processBuilder(command);
     }
 
     private static Optional<Path> besideLauncher() {

@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.ports.PortProbe;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
@@ -21,7 +22,7 @@ final class PeerPort {
         // Check whether another local cluster has this port. Older versions or manual edits may have assigned one port
         // to two clusters.
         Optional<String> cluster = owningCluster(member, port);
-        String move = ClusterMove.commands(member.access().folder());
+        String move = MovePorts.commands(member.access().folder());
         return Optional.of(
                 cluster.map(name -> ClusterRejection.of(ClusterRejection.Reason.PEER_PORT_OF_OTHER, port, name, move))
                         .orElseGet(() -> ClusterRejection.of(
@@ -33,7 +34,8 @@ final class PeerPort {
 
     private static Optional<String> owningCluster(MemberLayout member, int port) {
         try {
-            return ClusterHome.portsOfOtherClusters(member.logFile().resolveSibling(""))
+            return new ClusterFiles(member.logFile().resolveSibling(""))
+                    .portsOfOtherClusters()
                     .owner(port);
         } catch (IOException _) {
             return Optional.empty();

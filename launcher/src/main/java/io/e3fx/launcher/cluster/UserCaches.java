@@ -109,7 +109,7 @@ public record UserCaches(Path folder, Path lib, Path javaHome) {
                 "-De3fx.cache=" + folder,
                 "-De3fx.javafx=" + System.getProperty("e3fx.javafx", ""),
                 "io.e3fx.launcher.cli.MakeCaches"));
-        ProcessBuilder builder = NodeCommand.processBuilder(command)
+        ProcessBuilder builder = ChildJvm.processBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(marker(".log").toFile());

@@ -2,7 +2,7 @@ package io.e3fx.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.launcher.cluster.NodeCache;
+import io.e3fx.launcher.cluster.NodeCacheFile;
 import io.e3fx.os.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,10 +73,10 @@ class PreviousBuildTest {
     @Test
     void membersFindCopiedCache() throws IOException {
         Path javaHome = Path.of(System.getProperty("java.home"));
-        Path original = write(NodeCache.file(previous.resolve("node"), javaHome), "cache");
+        Path original = write(NodeCacheFile.of(previous.resolve("node"), javaHome), "cache");
 
         assertThat(unchanged(OperatingSystem.LINUX)).contains("node");
-        Path cache = NodeCache.file(current.resolve("node"), javaHome);
+        Path cache = NodeCacheFile.of(current.resolve("node"), javaHome);
         new PreviousBuild(previous, current).copy(cache, current);
 
         assertThat(cache).hasSameBinaryContentAs(original);

@@ -33,7 +33,7 @@ class GbkLocaleIT {
                 .as("needs the GBK charmap (Debian: locales)")
                 .exists();
         // The checkout's own path may be invalid in GBK.
-        for (Path file : NodeCache.inputs(NodeRuntime.find().nodeLib())) {
+        for (Path file : NodeCacheFile.inputs(NodeRuntime.find().nodeLib())) {
             Files.copy(file, folder.resolve(file.getFileName()));
         }
         AotOutput aot = new AotOutput(Path.of("张三", "node.aot"));
@@ -50,7 +50,7 @@ class GbkLocaleIT {
     private String member(List<String> options, String flag) throws Exception {
         String script = "mkdir -p 张三; \"$1\" @jvm.options " + String.join(" ", options) + " -jar node-*.jar " + flag;
         Files.writeString(folder.resolve("script"), script, Charset.forName("GBK"));
-        ProcessBuilder shell = NodeCommand.processBuilder(
+        ProcessBuilder shell = ChildJvm.processBuilder(
                 List.of("sh", "script", NodeRuntime.find().java().toString()));
         shell.environment().putAll(Map.of("LOCPATH", folder.toString(), "LC_ALL", "zh_CN.GBK"));
         return run(shell);

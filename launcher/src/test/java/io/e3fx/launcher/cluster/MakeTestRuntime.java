@@ -40,7 +40,7 @@ public final class MakeTestRuntime {
         Path packaged = Path.of(args[0]);
         Path lib = Files.createDirectories(Path.of(System.getProperty("e3fx.node.lib")));
         copyJars(packaged, lib);
-        writeOptions(packaged.resolve(NodeRuntime.JVM_OPTIONS), lib.resolve(NodeRuntime.JVM_OPTIONS));
+        writeOptions(packaged.resolve(NodeCacheFile.JVM_OPTIONS), lib.resolve(NodeCacheFile.JVM_OPTIONS));
 
         NodeRuntime runtime = NodeRuntime.find();
         // The default tests start too few members to repay the training.

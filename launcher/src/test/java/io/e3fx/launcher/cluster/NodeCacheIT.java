@@ -55,7 +55,7 @@ final class NodeCacheIT {
         assertThat(skipped).isEmpty();
         Path file = cached.cache().orElseThrow();
         assertThat(file)
-                .isEqualTo(NodeCache.file(runtime.nodeLib(), runtime.javaHome()))
+                .isEqualTo(NodeCacheFile.of(runtime.nodeLib(), runtime.javaHome()))
                 .exists();
         assertThat(runtime.nodeLib()).isDirectoryNotContaining("glob:**.config");
         assertThat(outdated).doesNotExist();
@@ -67,7 +67,7 @@ final class NodeCacheIT {
                 .containsPattern("io\\.e3fx\\.node\\.Main source: shared objects file");
 
         Files.setLastModifiedTime(runtime.nodeJar(), FileTime.from(Instant.EPOCH));
-        assertThat(NodeCache.file(runtime.nodeLib(), runtime.javaHome())).doesNotExist();
+        assertThat(NodeCacheFile.of(runtime.nodeLib(), runtime.javaHome())).doesNotExist();
 
         Files.writeString(file, "this is no cache");
         assertThat(versions(cached)).contains("etcd Version:");
@@ -76,7 +76,7 @@ final class NodeCacheIT {
     @Test
     void createsNoCacheFromBrokenJars() throws Exception {
         Path jar = Files.createFile(folder.resolve("node-1.jar"));
-        Files.createFile(folder.resolve(NodeRuntime.JVM_OPTIONS));
+        Files.createFile(folder.resolve(NodeCacheFile.JVM_OPTIONS));
         NodeRuntime broken = new NodeRuntime(NodeRuntime.find().javaHome(), jar, Optional.empty());
         Path scratch = Files.createDirectory(folder.resolve("scratch"));
 

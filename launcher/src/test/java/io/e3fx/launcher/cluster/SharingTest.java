@@ -92,7 +92,7 @@ class SharingTest {
 
     private void configure(ClusterSpec access) throws Exception {
         cluster.configure(
-                Optional.empty(), List.of(), cluster.ports().getFirst().clientPort(), access);
+                Optional.empty(), List.of(), files.ports().getFirst().clientPort(), access);
     }
 
     private ClusterSecrets secrets() throws Exception {

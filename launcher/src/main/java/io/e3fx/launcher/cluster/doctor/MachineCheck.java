@@ -1,10 +1,9 @@
 package io.e3fx.launcher.cluster.doctor;
 
-import io.e3fx.launcher.cluster.ClusterHome;
-import io.e3fx.launcher.cluster.ClusterMove;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MachineFinding;
+import io.e3fx.launcher.cluster.MovePorts;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.StorageStatus;
 import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
@@ -227,7 +226,7 @@ public final class MachineCheck {
 
     private OtherClusterPorts otherPorts() {
         try {
-            return ClusterHome.portsOfOtherClusters(cluster.folder());
+            return cluster.portsOfOtherClusters();
         } catch (IOException _) {
             // Ignore the error here, because the check of the cluster's directory reports it.
             return OtherClusterPorts.NONE;
@@ -267,7 +266,7 @@ public final class MachineCheck {
                 "No action needed: " + member + " will use another client port.",
                 memberPorts.peerPort(),
                 "Stop that program, or move the cluster to free ports with "
-                        + ClusterMove.commands(observed.member().access().folder()) + ".");
+                        + MovePorts.commands(observed.member().access().folder()) + ".");
         List<MachineFinding> findings = new ArrayList<>();
         for (int port : List.of(memberPorts.clientPort(), memberPorts.peerPort())) {
             String check = "port " + port;

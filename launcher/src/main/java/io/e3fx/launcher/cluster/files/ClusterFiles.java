@@ -2,19 +2,25 @@ package io.e3fx.launcher.cluster.files;
 
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.files.AtomicFile;
+import io.e3fx.files.Folders;
 import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
+import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
+import io.e3fx.launcher.cluster.spec.MemberPorts;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -306,5 +312,58 @@ public final class ClusterFiles {
             // An owner that has just started has not written the file yet.
         }
         return new ClusterInUseException(ClusterRejection.of(ClusterRejection.Reason.BEING_STARTED));
+    }
+
+    /** Returns whether the cluster record exists and is not corrupt. */
+    public boolean isReadable() {
+        try {
+            return record().isPresent();
+        } catch (ClusterException _) {
+            return false;
+        }
+    }
+
+    /** Returns the members' ports, or an empty list if the cluster does not exist or its file is corrupt. */
+    public List<MemberPorts> ports() {
+        try {
+            return record().stream()
+                    .flatMap(cluster -> cluster.ports().values().stream())
+                    .toList();
+        } catch (ClusterException _) {
+            return List.of();
+        }
+    }
+
+    /**
+     * Collects the ports of all other clusters. Reads each cluster's file once, and skips corrupt files.
+     *
+     * @throws IOException if the parent directory cannot be read
+     */
+    public OtherClusterPorts portsOfOtherClusters() throws IOException {
+        Map<Integer, String> owners = new HashMap<>();
+        for (Path other : clustersIn(clustersFolder())) {
+            if (!other.equals(folder.toAbsolutePath())) {
+                String name = String.valueOf(other.getFileName());
+                for (MemberPorts ports : new ClusterFiles(other).ports()) {
+                    owners.putIfAbsent(ports.clientPort(), name);
+                    owners.putIfAbsent(ports.peerPort(), name);
+                }
+            }
+        }
+        return new OtherClusterPorts(owners);
+    }
+
+    /** Returns the directories of the clusters in the given directory, sorted by name. */
+    public static List<Path> clustersIn(Path clusters) throws IOException {
+        return Folders.children(clusters).stream()
+                .filter(folder -> ClusterName.isValid(String.valueOf(folder.getFileName())))
+                .filter(folder -> new ClusterFiles(folder).exists())
+                .sorted(Comparator.comparing(folder -> String.valueOf(folder.getFileName())))
+                .toList();
+    }
+
+    /** Like {@link #requireRecord}, but the first member is a current one, so that its port is the cluster's first. */
+    public ClusterRecord recordWithRemovedLast() throws ClusterException {
+        return requireRecord().withRemovedLast(folder);
     }
 }

@@ -6,6 +6,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** Thrown when an operation on a local cluster fails. The one-line message gives the user the cause and a fix. */
@@ -52,5 +53,11 @@ public sealed class ClusterException extends Exception
             when other.getReason() != null -> other.getFile() + ": " + SystemError.inEnglish(other.getReason());
             default -> e.getMessage() == null ? e.getClass().getSimpleName() : SystemError.inEnglish(e.getMessage());
         };
+    }
+
+    /** Returns the error for a cluster's directory that cannot be read or written. */
+    public static ClusterException unusable(Path folder, IOException e) {
+        String remedy = SystemError.fullDiskIn(reason(e)).isPresent() ? "; free disk space and try again" : "";
+        return new ClusterException(ClusterRejection.of(ClusterRejection.Reason.FOLDER, folder, reason(e) + remedy), e);
     }
 }

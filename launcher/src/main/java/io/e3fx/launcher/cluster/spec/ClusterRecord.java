@@ -66,6 +66,14 @@ public record ClusterRecord(List<Entry> members, OptionalInt basePort, ClusterSe
             return new Entry(name, ports, preferredClientPort, next, Optional.of(new Unfinished.Joining()));
         }
 
+        /** Returns the error that tells the user how to finish the member's pending change. */
+        public ClusterException unfinishedError() {
+            boolean isLeaving = unfinished.orElseThrow() instanceof Unfinished.Leaving;
+            return new ClusterException(ClusterRejection.of(
+                    isLeaving ? ClusterRejection.Reason.REMOVAL_UNFINISHED : ClusterRejection.Reason.JOIN_UNFINISHED,
+                    name));
+        }
+
         public Entry promoted() {
             return origin == Origin.LEARNER
                     ? new Entry(name, ports, preferredClientPort, Origin.JOINED, unfinished)

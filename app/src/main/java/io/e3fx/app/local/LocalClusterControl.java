@@ -9,6 +9,7 @@ import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.RunningCluster;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterListener;
@@ -150,7 +151,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
     @Override
     public void execute(ClusterCommand command) throws ClusterException, InterruptedException {
         try {
-            var _ = cluster.execute(command, NodeRuntime.find());
+            var _ = new RunningCluster(cluster).execute(command, NodeRuntime.find());
         } catch (NotRunningException failure) {
             // A cancelled start has usually stopped the members already.
             if (!(command instanceof ClusterCommand.Down)) {
@@ -166,7 +167,7 @@ public final class LocalClusterControl implements ClusterControl, AutoCloseable 
 
     @Override
     public void setKeepsRunning(boolean keepsRunning) throws ClusterException {
-        cluster.setKeepsRunning(keepsRunning);
+        new AppCluster(cluster).setKeepsRunning(keepsRunning);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.e3fx.launcher.cluster.ClusterSummary;
 import io.e3fx.launcher.cluster.FreshStart;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.SharedAccess;
+import io.e3fx.launcher.cluster.StoppedCluster;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
@@ -264,7 +265,7 @@ public final class LocalViewModel implements AutoCloseable {
 
     /** Deletes the stopped cluster with its folder. {@code done} receives the error, if any. */
     public void delete(Consumer<Optional<String>> done) {
-        poll.change(() -> new KnownCluster(folder()).wipe(KnownCluster.Extent.EVERYTHING), done);
+        poll.change(() -> new StoppedCluster(new KnownCluster(folder())).wipe(StoppedCluster.Extent.EVERYTHING), done);
     }
 
     /** Stores settings. A running cluster restarts, also if they are rejected. {@code done} receives the error, if any. */

@@ -14,6 +14,7 @@ import io.e3fx.launcher.cluster.ExtraFlags;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MemberQuota;
 import io.e3fx.launcher.cluster.MovePorts;
+import io.e3fx.launcher.cluster.StoppedCluster;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
@@ -115,7 +116,8 @@ public record SettingsDialogs(
         if (!ownPorts.contains(input.firstPort())) {
             ClusterMove.check(known, input.firstPort());
         }
-        return () -> known.configure(input.memory(), input.flags(), input.firstPort(), input.access());
+        return () ->
+                new StoppedCluster(known).configure(input.memory(), input.flags(), input.firstPort(), input.access());
     }
 
     private String temporaryPortHint(int currentPort, int preferredPort) {
@@ -169,7 +171,8 @@ public record SettingsDialogs(
                 .withoutDefaultButton()
                 .focusingCancel();
         offeringRestart(form, name)
-                .submit(done -> configure(sharing(access), () -> known.configureAccess(access), done));
+                .submit(done ->
+                        configure(sharing(access), () -> new StoppedCluster(known).configureAccess(access), done));
     }
 
     private void configure(String changes, ClusterControl.Work store, Consumer<Optional<String>> done) {

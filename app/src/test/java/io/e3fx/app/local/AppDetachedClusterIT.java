@@ -12,6 +12,7 @@ import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.RunningCluster;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.testkit.DefaultPorts;
@@ -59,7 +60,7 @@ class AppDetachedClusterIT {
     @AfterAll
     static void tearDown() throws Exception {
         if (known.readStatus().isRunning()) {
-            known.execute(new ClusterCommand.Down(), NodeRuntime.find());
+            new RunningCluster(known).execute(new ClusterCommand.Down(), NodeRuntime.find());
         }
     }
 

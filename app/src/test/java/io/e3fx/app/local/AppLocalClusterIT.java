@@ -16,6 +16,7 @@ import io.e3fx.client.Credentials;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.AppCluster;
+import io.e3fx.launcher.cluster.AuthRecord;
 import io.e3fx.launcher.cluster.ClusterHome;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -23,6 +24,7 @@ import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.OmittedKeys;
 import io.e3fx.launcher.cluster.RootLogin;
+import io.e3fx.launcher.cluster.RunningCluster;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.ports.PortProbe;
 import io.e3fx.launcher.cluster.spec.ClusterName;
@@ -282,9 +284,9 @@ class AppLocalClusterIT {
     private void copiedCommandsOmitOutdatedPassword() throws Exception {
         Credentials root = login().credentials().orElseThrow();
         ConnectionSettings tab = ConnectionSettings.of(known().endpoints()).withCredentials(root, Accounts.UNKNOWN);
-        var _ = known().updateLogin(new Credentials("root", "pw"), true);
+        var _ = new AuthRecord(known().folder()).updateLogin(new Credentials("root", "pw"), true);
         assertThat(LocalLogin.usesFile(LocalLogin.verify(known(), tab))).isFalse();
-        var _ = known().updateLogin(root, true);
+        var _ = new AuthRecord(known().folder()).updateLogin(root, true);
         assertThat(LocalLogin.usesFile(LocalLogin.verify(known(), tab))).isTrue();
     }
 
@@ -303,11 +305,11 @@ class AppLocalClusterIT {
     }
 
     private RootLogin login() throws Exception {
-        return known().login(known().readStatus(), ApiVersion.values());
+        return new AuthRecord(known().folder()).login(known().readStatus(), ApiVersion.values());
     }
 
     private void send(ClusterCommand command) throws Exception {
-        known().execute(command, NodeRuntime.find());
+        new RunningCluster(known()).execute(command, NodeRuntime.find());
     }
 
     private KnownCluster known() {

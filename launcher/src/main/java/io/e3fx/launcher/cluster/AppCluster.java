@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.files.AtomicFile;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
@@ -45,6 +46,15 @@ public final class AppCluster {
         return !files.isDetached();
     }
 
+    /** Stores {@link KnownCluster#keepsRunning}. Only the app acts on it, and the members are not affected. */
+    public void setKeepsRunning(boolean keepsRunning) throws ClusterException {
+        try {
+            AtomicFile.write(files.keepRunningFile(), keepsRunning + "\n");
+        } catch (IOException e) {
+            throw ClusterException.unusable(cluster.folder(), e);
+        }
+    }
+
     /** Throws unless the cluster already has the requested settings. Apart from auth, only its owner could store them. */
     public void requireSettings(ClusterSpec requested) throws ClusterException {
         ClusterRecord stored = files.requireRecord();
@@ -83,7 +93,7 @@ public final class AppCluster {
 
     private void start(List<String> members, NodeRuntime runtime) throws ClusterException, InterruptedException {
         try {
-            var _ = cluster.execute(new ClusterCommand.Start(members), runtime);
+            var _ = new RunningCluster(cluster).execute(new ClusterCommand.Start(members), runtime);
         } catch (ClusterException e) {
             ClusterStatus status = cluster.readStatus();
             boolean hasFailedMember =

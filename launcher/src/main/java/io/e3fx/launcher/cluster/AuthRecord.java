@@ -1,6 +1,8 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientLimits;
+import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.files.AtomicFile;
@@ -71,6 +73,28 @@ public record AuthRecord(Path folder) {
         } catch (ClusterException _) {
             // A full disk must not fail a start. The next login tries again.
             return observed;
+        }
+    }
+
+    /** Returns root's stored login, after trying it in these APIs if the cluster has a quorum. Updates curl's copy of it, and this record. */
+    public RootLogin login(ClusterStatus observed, ApiVersion... apis) throws IOException, InterruptedException {
+        return StoredPassword.login(reconcile(observed), apis);
+    }
+
+    /**
+     * Takes note of a root login that the cluster has accepted. A different stored password is replaced if {@code stores}
+     * is set, and erased otherwise.
+     *
+     * @return the login, with its file if it is stored
+     */
+    public Credentials updateLogin(Credentials root, boolean stores) throws ClusterException, InterruptedException {
+        ClusterStatus status = new KnownCluster(folder).readStatus();
+        try {
+            Credentials login = StoredPassword.update(status.layout().access(), root, stores);
+            var _ = reconcile(status);
+            return login;
+        } catch (IOException e) {
+            throw ClusterException.unusable(folder, e);
         }
     }
 

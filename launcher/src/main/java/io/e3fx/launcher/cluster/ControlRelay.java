@@ -33,6 +33,7 @@ public final class ControlRelay {
     private static final Duration MAX_IDLE = Duration.ofMinutes(5);
 
     private final KnownCluster cluster;
+    private final RunningCluster running;
     private final ClusterFiles files;
     private final NodeRuntime runtime;
     private final MemberAdmins admins;
@@ -42,6 +43,7 @@ public final class ControlRelay {
 
     private ControlRelay(Path folder, NodeRuntime runtime, MemberAdmins admins) {
         this.cluster = new KnownCluster(folder);
+        this.running = new RunningCluster(cluster);
         this.files = new ClusterFiles(folder);
         this.runtime = runtime;
         this.admins = admins;
@@ -142,11 +144,11 @@ public final class ControlRelay {
     private String execute(ClusterCommand command) throws ClusterException, InterruptedException {
         if (command instanceof ClusterCommand.Admin admin) {
             // If this process is the owner, it may stop being one at any moment, so the command is not sent to it.
-            return owning.isLocked() ? cluster.executeHere(admin, admins) : cluster.execute(command, runtime, admins);
+            return owning.isLocked() ? running.executeHere(admin, admins) : running.execute(command, runtime, admins);
         }
         owning.lockInterruptibly();
         try {
-            return cluster.execute(command, runtime, admins);
+            return running.execute(command, runtime, admins);
         } finally {
             owning.unlock();
         }

@@ -35,7 +35,7 @@ public final class FreshStart {
     public static FreshStart check(KnownCluster cluster, ClusterSpec spec)
             throws ClusterException, InterruptedException {
         ClusterFiles files = new ClusterFiles(cluster.folder());
-Optional<ClusterRecord> stored = files.isReadable() ? files.record() : Optional.empty();
+        Optional<ClusterRecord> stored = files.isReadable() ? files.record() : Optional.empty();
         ClusterSettings settings =
                 stored.map(ClusterRecord::settings).orElse(ClusterSettings.NONE).changedBy(spec);
         int members = spec.initialRecord(stored).members().size();
@@ -115,7 +115,7 @@ Optional<ClusterRecord> stored = files.isReadable() ? files.record() : Optional.
         if (spec.snapshot().isPresent()) {
             ClusterOpening.replacing(cluster.folder(), spec).release();
         } else {
-            cluster.wipe(KnownCluster.Extent.DATA);
+            new StoppedCluster(cluster).wipe(StoppedCluster.Extent.DATA);
         }
     }
 }

@@ -1,15 +1,10 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.client.ApiVersion;
-import io.e3fx.client.Credentials;
 import io.e3fx.client.admin.SpaceQuota;
 import io.e3fx.client.members.Hosts;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.files.AtomicFile;
 import io.e3fx.files.Folders;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
-import io.e3fx.launcher.cluster.files.ClusterSecrets;
-import io.e3fx.launcher.cluster.files.ClustersLock;
 import io.e3fx.launcher.cluster.files.ProcessTable;
 import io.e3fx.launcher.cluster.logs.NodeLog;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
@@ -18,28 +13,17 @@ import io.e3fx.launcher.cluster.owner.IssuedCommand;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.ports.OtherClusterPorts;
 import io.e3fx.launcher.cluster.ports.PortProbe;
-import io.e3fx.launcher.cluster.process.DetachedProcess;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.process.Signals;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
-import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
-import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
-import io.e3fx.launcher.cluster.spec.MemberMemory;
-import io.e3fx.launcher.cluster.spec.NotRunningException;
-import io.e3fx.launcher.cluster.spec.OwnerLeavingException;
-import io.e3fx.launcher.cluster.spec.SavedCluster;
 import java.io.IOException;
-import java.net.SocketException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,29 +33,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A handle to a cluster on disk, which may be owned by any process or by none. Queries have no side effects and always
- * read the current state. Immutable.
+ * Reads the state of a cluster on disk, which may be owned by any process or by none. Queries have no side effects and
+ * always read the current state. {@link RunningCluster} and {@link StoppedCluster} change it. Immutable.
  */
 public final class KnownCluster {
-
-    /** How long an owner may take to release its cluster after a {@code down} command. */
-    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(5);
-
-    private static final Duration PAUSE = Duration.ofMillis(50);
-
-    private static final String NOTHING_RAN =
-            "no members were running; the cluster is now marked as stopped, and its data is kept";
-
-    /** How much of a cluster to delete. */
-    public enum Extent {
-        /**
-         * Deletes the keys, member identities and logs. The member count, ports and secrets are preserved, unless
-         * {@code cluster.json} is corrupt.
-         */
-        DATA,
-        /** Deletes the whole directory, so that the cluster no longer exists. */
-        EVERYTHING
-    }
 
     private final Path folder;
     private final ClusterFiles files;
@@ -168,155 +133,6 @@ public final class KnownCluster {
         };
     }
 
-    /**
-     * Sends a command to the cluster's owner. If the cluster is detached, takes ownership temporarily and executes the
-     * command in this process. Threads and processes may call this concurrently.
-     *
-     * @return a description of the result for the user
-     * @throws ClusterException if the command fails or the cluster is not running
-     */
-    public String execute(ClusterCommand command, NodeRuntime runtime) throws ClusterException, InterruptedException {
-        try (MemberAdmins admins = new MemberAdmins()) {
-            return execute(command, runtime, admins);
-        }
-    }
-
-    String execute(ClusterCommand command, NodeRuntime runtime, MemberAdmins admins)
-            throws ClusterException, InterruptedException {
-        long endNanos = System.nanoTime() + OwnerLock.HANDOVER_TIMEOUT.toNanos();
-        while (true) {
-            try {
-                return attempt(command, runtime, admins);
-            } catch (ClusterInUseException | OwnerLeavingException e) {
-                // The owner is changing, and the command was not executed.
-                if (System.nanoTime() - endNanos > 0) {
-                    throw e;
-                }
-            }
-            Thread.sleep(PAUSE);
-        }
-    }
-
-    private String attempt(ClusterCommand command, NodeRuntime runtime, MemberAdmins admins)
-            throws ClusterException, InterruptedException {
-        Optional<OwnerLink> owner = OwnerLink.find(files);
-        if (command instanceof ClusterCommand.Admin admin && owner.isEmpty()) {
-            return executeHere(admin, admins);
-        }
-        Optional<String> response = owner.isPresent() ? send(owner.get(), command) : Optional.empty();
-        if (response.isPresent()) {
-            if (command instanceof ClusterCommand.Down) {
-                awaitRelease();
-            }
-            return response.get();
-        }
-        if (command instanceof ClusterCommand.Down
-                && (files.isDetached() || readStatus().isRunning())) {
-            return stopWithoutOwner();
-        }
-        if (!files.isDetached()) {
-            throw new NotRunningException(name());
-        }
-        return takeOver(command, runtime);
-    }
-
-    private Optional<String> send(OwnerLink owner, ClusterCommand command) throws ClusterException {
-        try {
-            return owner.send(command);
-        } catch (ClusterException e) {
-            // A closing owner withdraws its port file, and then resets the connections that it has not accepted.
-            boolean isPublished = OwnerLink.read(files.commandPortFile())
-                    .map(OwnerLink::secret)
-                    .equals(Optional.of(owner.secret()));
-            if (e.getCause() instanceof SocketException && !isPublished) {
-                return Optional.empty();
-            }
-            throw e;
-        }
-    }
-
-    /** Executes a command without an owner, which would only report it. */
-    String executeHere(ClusterCommand.Admin command, MemberAdmins admins)
-            throws ClusterException, InterruptedException {
-        return new AdminCommands(requireRunning(), admins, _ -> {}).execute(command);
-    }
-
-    /**
-     * Makes this process the cluster's owner while it executes the command. If no member is running, only a start
-     * command is allowed.
-     */
-    private String takeOver(ClusterCommand command, NodeRuntime runtime) throws ClusterException, InterruptedException {
-        Set<String> starting = Set.of();
-        if (command instanceof ClusterCommand.Start(var members)) {
-            starting = Set.copyOf(members);
-        } else {
-            var _ = requireRunning();
-        }
-        try (LocalCluster cluster = LocalCluster.takeOver(folder, starting, runtime)) {
-            if (!cluster.isDetached()) {
-                // Another process has stopped the cluster in the meantime.
-                throw new NotRunningException(name());
-            }
-            return cluster.commandReceiver().executeCommand(command);
-        }
-    }
-
-    private ClusterStatus requireRunning() throws ClusterException {
-        ClusterStatus status = readStatus();
-        status.requireRunning();
-        return status;
-    }
-
-    /**
-     * Saves the data of a running cluster to a file from which a new cluster can be bootstrapped.
-     *
-     * @param target replaced atomically
-     * @throws ClusterException if no member has all committed data, or the file cannot be written
-     */
-    public void save(Path target) throws ClusterException, InterruptedException {
-        SavedCluster saved = snapshot();
-        saved.checkSaveFile();
-        saved.copyTo(target);
-    }
-
-    private SavedCluster snapshot() throws ClusterException, InterruptedException {
-        ClusterStatus cluster = readStatus();
-        if (!cluster.quorum().hasMajority()) {
-            throw new ClusterException(cluster.quorum().message());
-        }
-        ClusterException problem = new NotRunningException(name());
-        for (MemberLayout member : cluster.awake()) {
-            try {
-                return MemberAdmin.forSnapshot(member).snapshot();
-            } catch (ClusterException e) {
-                problem = e;
-            }
-        }
-        throw problem;
-    }
-
-    /** Returns root's stored login, after trying it in these APIs if the cluster has a quorum. Updates curl's copy of it, and the {@link AuthRecord}. */
-    public RootLogin login(ClusterStatus observed, ApiVersion... apis) throws IOException, InterruptedException {
-        return StoredPassword.login(new AuthRecord(folder).reconcile(observed), apis);
-    }
-
-    /**
-     * Takes note of a root login that the cluster has accepted. A different stored password is replaced if {@code stores}
-     * is set, and erased otherwise.
-     *
-     * @return the login, with its file if it is stored
-     */
-    public Credentials updateLogin(Credentials root, boolean stores) throws ClusterException, InterruptedException {
-        ClusterStatus status = readStatus();
-        try {
-            Credentials login = StoredPassword.update(status.layout().access(), root, stores);
-            var _ = new AuthRecord(folder).reconcile(status);
-            return login;
-        } catch (IOException e) {
-            throw ClusterException.unusable(folder, e);
-        }
-    }
-
     /** Reads the quota and alarms from the first member that responds in time, and checks whether the disk is full. */
     public StorageStatus storage(ClusterStatus observed) throws InterruptedException {
         boolean isDiskFull = StorageStatus.isOnFullDisk(folder);
@@ -328,104 +144,6 @@ public final class KnownCluster {
             }
         }
         return new StorageStatus(name(), Optional.empty(), isDiskFull);
-    }
-
-    /**
-     * Stores the members' heap size, flags, ports and client address for the next start of a stopped cluster.
-     *
-     * @param memory empty for the default
-     * @param firstPort the first member's preferred client port, which changes no port; its temporary one, which it then
-     *     keeps; or the port of a {@link ClusterMove}
-     * @param access the requested {@code --listen} and {@code --auth}; without an address, both stay as they are
-     * @throws ClusterException if the cluster does not exist, is running, a flag is invalid, or its file cannot be written
-     */
-    public void configure(Optional<MemberMemory> memory, List<String> flags, int firstPort, ClusterSpec access)
-            throws ClusterException, InterruptedException {
-        var _ = ExtraFlags.check(flags);
-        try (FileChannel _ = OwnerLock.acquire(files)) {
-            Orphans.requireStopped(files, name());
-            ClusterRecord record = files.recordWithRemovedLast();
-            // The new address is stored last, so that a rejected port neither exposes the cluster nor resets its auth.
-            ClusterSpec interim = access.listen().isPresent() ? ClusterSpec.ANY.unshared() : ClusterSpec.ANY;
-            ClusterRecord changed = record.with(
-                    record.settings().withMemory(memory).changedBy(interim.withMemberFlags(Optional.of(flags))));
-            ClusterRecord.Entry first = changed.members().getFirst();
-            if (first.preferredClientPort() == firstPort) {
-                files.save(changed);
-            } else if (first.ports().clientPort() == firstPort) {
-                files.save(changed.with(first.preferringCurrentPort()));
-            } else {
-                ClusterMove.save(files, changed, firstPort);
-            }
-            if (access.listen().isPresent()) {
-                storeAccess(access);
-            }
-        } catch (IOException e) {
-            throw ClusterException.unusable(folder, e);
-        }
-    }
-
-    /** Like {@link #configure}, for only the client address and auth. */
-    public void configureAccess(ClusterSpec access) throws ClusterException, InterruptedException {
-        var _ = readStatus();
-        try (FileChannel _ = OwnerLock.acquire(files)) {
-            Orphans.requireStopped(files, name());
-            storeAccess(access);
-        } catch (IOException e) {
-            throw ClusterException.unusable(folder, e);
-        }
-    }
-
-    private void storeAccess(ClusterSpec access) throws IOException, ClusterException {
-        // A member of a crashed, detached cluster could be started alone, which would skip the setup of auth.
-        files.clearDetached();
-        ClusterRecord saved =
-                ClusterOpening.changeSettings(files, files.record().orElseThrow(), access);
-        new ClusterSecrets(ClusterLayout.of(folder, saved).access()).prepare(Instant.now());
-    }
-
-    /**
-     * Deletes the cluster's data, if any.
-     *
-     * @throws ClusterInUseException if the cluster has an owner that is not idle
-     * @throws ClusterException if the cluster is running, or a file cannot be deleted
-     */
-    public void wipe(Extent extent) throws ClusterException, InterruptedException {
-        if (!Files.isDirectory(folder)) {
-            return;
-        }
-        try (FileChannel own = OwnerLock.acquire(files)) {
-            Orphans.requireStopped(files, name());
-            if (extent == Extent.DATA && files.isReadable()) {
-                ClusterRecord stored = files.record().orElseThrow();
-                ClusterRecord current = stored.withoutRemoved(folder);
-                new DataReplacement(files).clear();
-                if (!current.equals(stored)) {
-                    files.save(current);
-                }
-                return;
-            }
-            for (Path child : DataReplacement.children(folder)) {
-                if (!child.equals(files.lock())) {
-                    Folders.delete(child);
-                }
-            }
-            deleteFolder(own);
-        } catch (IOException e) {
-            throw new ClusterException("cannot delete " + ClusterException.reason(e), e);
-        }
-    }
-
-    /**
-     * Deletes the cluster's lock file and directory. Holds the lock on the parent directory, so that no other process
-     * can take ownership during the deletion. A process that opens the directory afterwards creates a new cluster.
-     */
-    private void deleteFolder(FileChannel own) throws IOException, ClusterException, InterruptedException {
-        try (ClustersLock _ = ClustersLock.acquire(files.clustersFolder())) {
-            own.close();
-            Files.deleteIfExists(files.lock());
-            Files.deleteIfExists(folder);
-        }
     }
 
     /** Collects the ports of the other clusters in the same home. */
@@ -493,15 +211,6 @@ public final class KnownCluster {
         }
     }
 
-    /** Stores {@link #keepsRunning}. Only the app acts on it, and the members are not affected. */
-    public void setKeepsRunning(boolean keepsRunning) throws ClusterException {
-        try {
-            AtomicFile.write(files.keepRunningFile(), keepsRunning + "\n");
-        } catch (IOException e) {
-            throw ClusterException.unusable(folder, e);
-        }
-    }
-
     /**
      * Returns the members that are not at their preferred client port, if another program still has that port. Probes
      * those ports, so it is too slow for polling. Empty if the cluster cannot be read.
@@ -556,32 +265,5 @@ public final class KnownCluster {
             case OWNED -> files.ownerPid();
             case DETACHED, NONE -> OptionalLong.empty();
         };
-    }
-
-    /**
-     * Stops members that have no owner: they are either detached, or were paused when their owner exited. Also works
-     * on a full disk.
-     */
-    private String stopWithoutOwner() throws ClusterException, InterruptedException {
-        try (FileChannel _ = OwnerLock.tryAcquire(files)) {
-            List<ProcessHandle> running = files.runningProcesses();
-            files.clearDetached();
-            running.forEach(member -> DetachedProcess.requestStop(member, files.detachedMarker()));
-            Orphans.awaitExit(running);
-            return running.isEmpty() ? NOTHING_RAN : CommandHandler.ALL_STOPPED;
-        } catch (IOException e) {
-            throw ClusterException.unusable(folder, e);
-        }
-    }
-
-    /**
-     * Waits briefly for the owner to release the cluster, so that the next command finds it unowned. A long-running
-     * owner, such as the app, may not release it.
-     */
-    private void awaitRelease() throws InterruptedException {
-        long end = System.nanoTime() + RELEASE_TIMEOUT.toNanos();
-        while (OwnerLink.isOwned(files) && System.nanoTime() < end) {
-            Thread.sleep(PAUSE);
-        }
     }
 }

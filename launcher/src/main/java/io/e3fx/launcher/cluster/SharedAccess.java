@@ -52,7 +52,7 @@ public record SharedAccess(
                     networks,
                     exposed.filter(ListenAddress::isWildcard).map(own::endpointsAt),
                     own.access(),
-                    cluster.login(status, ApiVersion.values()),
+                    new AuthRecord(cluster.folder()).login(status, ApiVersion.values()),
                     own.settings().admitsOtherMachines() && lacksAuth(status)));
         } catch (IOException e) {
             throw new ClusterException(ClusterException.reason(e), e);

@@ -3,6 +3,7 @@ package io.e3fx.launcher.experiment;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.RunningCluster;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
@@ -70,12 +71,12 @@ final class Injector {
         };
         boolean endsProcess = action == Action.KILL || action == Action.STOP;
         if (endsProcess && cluster.readStatus().ownership() == ClusterStatus.Ownership.OWNED) {
-            var _ = cluster.execute(new ClusterCommand.StartAfter(member, expiry), runtime);
+            var _ = new RunningCluster(cluster).execute(new ClusterCommand.StartAfter(member, expiry), runtime);
         }
         progress.actionStarted(action, member);
         Duration at = progress.elapsed();
         faults.put(member, new Fault(action, at));
-        var _ = cluster.execute(command, runtime);
+        var _ = new RunningCluster(cluster).execute(command, runtime);
         return at;
     }
 
@@ -135,11 +136,12 @@ final class Injector {
      */
     private boolean undo(String member, Fault fault) throws InterruptedException {
         try {
-            var _ = cluster.execute(
-                    needsStart(fault)
-                            ? new ClusterCommand.Start(List.of(member))
-                            : new ClusterCommand.Heal(Optional.of(member)),
-                    runtime);
+            var _ = new RunningCluster(cluster)
+                    .execute(
+                            needsStart(fault)
+                                    ? new ClusterCommand.Start(List.of(member))
+                                    : new ClusterCommand.Heal(Optional.of(member)),
+                            runtime);
             return true;
         } catch (ClusterException | NoSuchElementException _) {
             // The command can fail because the cluster's owner is exiting or the member was removed. Pause before the

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cluster.AuthRecord;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.StoppedCluster;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
@@ -70,7 +71,7 @@ class ListenOptionsTest {
         auth.set(true);
         assertThat(listen()).contains("with --auth");
 
-        cluster.wipe(KnownCluster.Extent.DATA);
+        new StoppedCluster(cluster).wipe(StoppedCluster.Extent.DATA);
         assertThat(listen()).contains(ALLOWED);
     }
 

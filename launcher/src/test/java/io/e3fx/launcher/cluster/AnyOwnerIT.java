@@ -56,8 +56,9 @@ class AnyOwnerIT {
 
     @Test
     void ownerReleasesClusterOnlyOnceItIsIdle() throws Exception {
-        known.setKeepsRunning(true);
-        assertThatThrownBy(() -> known.wipe(KnownCluster.Extent.DATA)).isInstanceOf(ClusterInUseException.class);
+        new AppCluster(known).setKeepsRunning(true);
+        assertThatThrownBy(() -> new StoppedCluster(known).wipe(StoppedCluster.Extent.DATA))
+                .isInstanceOf(ClusterInUseException.class);
         try (ServerSocket _ = listen(member().member().ports().peerPort())) {
             owner.start();
         }
@@ -71,7 +72,7 @@ class AnyOwnerIT {
                 owner.close();
                 return isDown;
             });
-            known.wipe(KnownCluster.Extent.DATA);
+            new StoppedCluster(known).wipe(StoppedCluster.Extent.DATA);
             assertThat(released.get()).isTrue();
         }
         assertThat(known.keepsRunning()).contains(true);
@@ -83,7 +84,8 @@ class AnyOwnerIT {
         assertThat(member().state()).isInstanceOf(ProcessState.Starting.class);
         owner.awaitReady(TIMEOUT);
         assertThat(member().state()).isInstanceOf(ProcessState.Running.class);
-        assertThatThrownBy(() -> known.wipe(KnownCluster.Extent.DATA)).isInstanceOf(ClusterInUseException.class);
+        assertThatThrownBy(() -> new StoppedCluster(known).wipe(StoppedCluster.Extent.DATA))
+                .isInstanceOf(ClusterInUseException.class);
         assertThatThrownBy(() -> execute(new ClusterCommand.Remove("etcd1")))
                 .isInstanceOfSatisfying(
                         ClusterException.class,
@@ -112,12 +114,12 @@ class AnyOwnerIT {
         assertThat(member().lastFault().map(IssuedCommand::command)).contains(KILL);
 
         try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
-            Callable<String> start = () -> known.execute(START, NodeRuntime.find());
+            Callable<String> start = () -> new RunningCluster(known).execute(START, NodeRuntime.find());
             for (Future<String> result : threads.invokeAll(Collections.nCopies(40, start))) {
                 assertThat(result.get()).startsWith("etcd1 is ready");
             }
-            Future<String> stop =
-                    threads.submit(() -> known.execute(new ClusterCommand.Stop("etcd1"), NodeRuntime.find()));
+            Future<String> stop = threads.submit(
+                    () -> new RunningCluster(known).execute(new ClusterCommand.Stop("etcd1"), NodeRuntime.find()));
             while (!stop.isDone()) {
                 assertThat(member().state()).isNotInstanceOf(ProcessState.Failed.class);
             }
@@ -135,7 +137,7 @@ class AnyOwnerIT {
     }
 
     private void execute(ClusterCommand command) throws Exception {
-        var _ = known.execute(command, NodeRuntime.find());
+        var _ = new RunningCluster(known).execute(command, NodeRuntime.find());
     }
 
     private ClusterStatus.ObservedMember member() throws ClusterException {

@@ -28,7 +28,7 @@ class AuthRecordTest {
 
     @Test
     void startKeepsAPasswordThatIsNotStored() throws Exception {
-        var _ = cluster.updateLogin(TYPED, false);
+        var _ = new AuthRecord(cluster.folder()).updateLogin(TYPED, false);
         auth.set(true);
 
         ClusterSecrets next = open(ClusterSpec.ANY);
@@ -38,9 +38,9 @@ class AuthRecordTest {
 
     @Test
     void resetKeepsAuthThePasswordAndTheDefaultApi() throws Exception {
-        var _ = cluster.updateLogin(TYPED, true);
+        var _ = new AuthRecord(cluster.folder()).updateLogin(TYPED, true);
         auth.set(true);
-        cluster.wipe(KnownCluster.Extent.DATA);
+        new StoppedCluster(cluster).wipe(StoppedCluster.Extent.DATA);
 
         ClusterSecrets next = open(ClusterSpec.ANY);
         assertThat(next.isAuthPending()).isTrue();
@@ -50,7 +50,7 @@ class AuthRecordTest {
 
     @Test
     void passwordIsUnusedFromDisableUntilAuthIsRequested() throws Exception {
-        var _ = cluster.updateLogin(TYPED, true);
+        var _ = new AuthRecord(cluster.folder()).updateLogin(TYPED, true);
         auth.set(true);
         auth.set(false);
 

@@ -3,6 +3,7 @@ package io.e3fx.launcher.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.files.ClustersLock;
 import io.e3fx.launcher.cluster.ports.PortProbe;
@@ -113,7 +114,7 @@ class ClusterOpeningTest {
         open("a", new ClusterSpec(OptionalInt.of(5), base)).close();
         withData(clusters.resolve("a"));
         KnownCluster known = new KnownCluster(clusters.resolve("a"));
-        known.wipe(KnownCluster.Extent.DATA);
+        new StoppedCluster(known).wipe(StoppedCluster.Extent.DATA);
 
         open("a", new ClusterSpec(OptionalInt.empty(), base)).close();
 
@@ -191,7 +192,7 @@ class ClusterOpeningTest {
             for (int round = 0; round < 30; round++) {
                 ClusterFixture.prepare(folder);
                 Future<?> deleted = other.submit(() -> {
-                    new KnownCluster(folder).wipe(KnownCluster.Extent.EVERYTHING);
+                    new StoppedCluster(new KnownCluster(folder)).wipe(StoppedCluster.Extent.EVERYTHING);
                     return "deleted";
                 });
                 try (LocalCluster cluster = open("a", spec)) {
@@ -225,7 +226,7 @@ class ClusterOpeningTest {
     }
 
     private Stream<Integer> ports(String name) {
-        return new KnownCluster(clusters.resolve(name))
+        return new ClusterFiles(clusters.resolve(name))
                 .ports().stream().flatMap(ports -> Stream.of(ports.clientPort(), ports.peerPort()));
     }
 

@@ -64,7 +64,7 @@ class DetachedClusterTest {
                 new ClusterCommand.Add(Optional.empty(), false),
                 new ClusterCommand.Remove("etcd1"),
                 new ClusterCommand.Wipe("etcd1"))) {
-            assertThatThrownBy(() -> cluster.execute(command, runtime))
+            assertThatThrownBy(() -> new RunningCluster(cluster).execute(command, runtime))
                     .as(command.toString())
                     .isInstanceOf(NotRunningException.class);
         }
@@ -73,18 +73,19 @@ class DetachedClusterTest {
 
     @Test
     void downCommandMarksClusterAsStoppedIfAllMembersAreDead() throws Exception {
-        assertThat(cluster.execute(new ClusterCommand.Down(), runtime))
+        assertThat(new RunningCluster(cluster).execute(new ClusterCommand.Down(), runtime))
                 .isEqualTo("no members were running; the cluster is now marked as stopped, and its data is kept");
 
         assertThat(files.isDetached()).isFalse();
-        assertThatThrownBy(() -> cluster.execute(new ClusterCommand.Down(), runtime))
+        assertThatThrownBy(() -> new RunningCluster(cluster).execute(new ClusterCommand.Down(), runtime))
                 .isInstanceOf(NotRunningException.class);
     }
 
     @Test
     void attemptsStartIfAllMembersAreDead() {
         // The error about the missing Java executable proves that the start was attempted.
-        assertThatThrownBy(() -> cluster.execute(new ClusterCommand.Start(List.of("etcd1")), runtime))
+        assertThatThrownBy(
+                        () -> new RunningCluster(cluster).execute(new ClusterCommand.Start(List.of("etcd1")), runtime))
                 .isInstanceOf(ClusterException.class)
                 .isNotInstanceOf(NotRunningException.class)
                 .hasMessageContaining(home.resolve("nowhere").toString());
@@ -100,9 +101,11 @@ class DetachedClusterTest {
             ProcessIdentity identity = ProcessIdentity.of(member.toHandle());
             files.saveProcessTable(ProcessTable.EMPTY.with("etcd1", new ProcessTable.Run(identity, Optional.empty())));
 
-            assertThatThrownBy(() -> cluster.execute(new ClusterCommand.Start(List.of("etcd2")), runtime))
+            assertThatThrownBy(() ->
+                            new RunningCluster(cluster).execute(new ClusterCommand.Start(List.of("etcd2")), runtime))
                     .hasMessageContaining("etcd2 could not be started: peer port " + taken.peerPort());
-            assertThat(cluster.execute(new ClusterCommand.Down(), runtime)).isEqualTo(CommandHandler.ALL_STOPPED);
+            assertThat(new RunningCluster(cluster).execute(new ClusterCommand.Down(), runtime))
+                    .isEqualTo(CommandHandler.ALL_STOPPED);
             assertThat(member.waitFor(10, TimeUnit.SECONDS)).isTrue();
             assertThat(cluster.readStatus().layout().member("etcd2").ports()).isEqualTo(taken);
         } finally {

@@ -139,7 +139,7 @@ class FreshStartTest {
         Files.write(Revisions.memberFile(member("etcd2.etcd")), new Revisions(7000, 20).encode());
 
         reset.replaceData();
-        new KnownCluster(files.folder()).wipe(KnownCluster.Extent.DATA);
+        new StoppedCluster(new KnownCluster(files.folder())).wipe(StoppedCluster.Extent.DATA);
         ClusterOpening.of(files.folder(), ClusterSpec.ANY).release();
 
         assertThat(InitialRevisions.flags(files)).containsExactly("--initial-revision=9000", "--initial-v2-index=7000");

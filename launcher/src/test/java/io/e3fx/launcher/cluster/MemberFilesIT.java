@@ -53,7 +53,7 @@ class MemberFilesIT {
         long savedRevision = put(SAVED);
         setV2("saved");
         ClusterSpec saved = ClusterSpec.ANY.withSnapshot(new SavedCluster(home.resolve("saved")));
-        known.save(home.resolve("saved"));
+        new RunningCluster(known).save(home.resolve("saved"));
         long revision = put("bGF0ZXI=");
         long index = setV2("later");
 
@@ -71,7 +71,7 @@ class MemberFilesIT {
         assertThat(watch(revision)).contains("bGF0ZXI=");
         assertThat(watchV2(index)).contains("later");
         cluster.close();
-        known.wipe(KnownCluster.Extent.DATA);
+        new StoppedCluster(known).wipe(StoppedCluster.Extent.DATA);
         start(LocalCluster.open(known.folder(), NodeRuntime.find(), _ -> {}));
         assertWatchesFail(revision, index);
         assertThat(post("kv/range", KEY)).doesNotContain("kvs");

@@ -66,11 +66,11 @@ class OrphanedMembersTest {
         Signals.pause(member.pid());
         KnownCluster cluster = new KnownCluster(folder);
 
-        String done = cluster.execute(new ClusterCommand.Down(), missingRuntime());
+        String done = new RunningCluster(cluster).execute(new ClusterCommand.Down(), missingRuntime());
 
         assertThat(done).contains("stopped");
         assertThat(member.waitFor(10, TimeUnit.SECONDS)).isTrue();
-        assertThatThrownBy(() -> cluster.execute(new ClusterCommand.Down(), missingRuntime()))
+        assertThatThrownBy(() -> new RunningCluster(cluster).execute(new ClusterCommand.Down(), missingRuntime()))
                 .isInstanceOf(NotRunningException.class);
     }
 
@@ -122,8 +122,8 @@ class OrphanedMembersTest {
         files.markDetached();
         member.destroyForcibly().waitFor();
 
-        assertThatThrownBy(() ->
-                        new KnownCluster(folder).execute(new ClusterCommand.Start(List.of("etcd1")), missingRuntime()))
+        assertThatThrownBy(() -> new RunningCluster(new KnownCluster(folder))
+                        .execute(new ClusterCommand.Start(List.of("etcd1")), missingRuntime()))
                 .isInstanceOf(ClusterException.class)
                 .isNotInstanceOf(NotRunningException.class);
 

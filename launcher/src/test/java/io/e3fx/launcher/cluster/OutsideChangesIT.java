@@ -101,10 +101,10 @@ class OutsideChangesIT {
         assertThat(members).extracting(MemberLayout::name).containsExactly("etcd2", "etcd3");
 
         int shownPort = members.getFirst().ports().clientPort();
-        known.configure(Optional.empty(), List.of(), shownPort, ClusterSpec.ANY);
+        new StoppedCluster(known).configure(Optional.empty(), List.of(), shownPort, ClusterSpec.ANY);
         assertThat(known.readStatus().layout().members()).isEqualTo(members);
 
-        known.wipe(KnownCluster.Extent.DATA);
+        new StoppedCluster(known).wipe(StoppedCluster.Extent.DATA);
         assertThat(known.readStatus().layout().members()).isEqualTo(members);
     }
 

@@ -76,8 +76,8 @@ class SharingTest {
         new AuthRecord(cluster.folder()).set(true);
 
         try (ServerSocket busy = new ServerSocket(FreePorts.next(), 1, InetAddress.getLoopbackAddress())) {
-            assertThatThrownBy(() -> cluster.configure(
-                            Optional.empty(), List.of(), busy.getLocalPort(), ClusterSpec.ANY.shared()))
+            assertThatThrownBy(() -> new StoppedCluster(cluster)
+                            .configure(Optional.empty(), List.of(), busy.getLocalPort(), ClusterSpec.ANY.shared()))
                     .isInstanceOf(ClusterException.class);
         }
 
@@ -91,8 +91,8 @@ class SharingTest {
     }
 
     private void configure(ClusterSpec access) throws Exception {
-        cluster.configure(
-                Optional.empty(), List.of(), files.ports().getFirst().clientPort(), access);
+        new StoppedCluster(cluster)
+                .configure(Optional.empty(), List.of(), files.ports().getFirst().clientPort(), access);
     }
 
     private ClusterSecrets secrets() throws Exception {

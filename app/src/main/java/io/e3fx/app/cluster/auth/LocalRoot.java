@@ -53,7 +53,7 @@ record LocalRoot(Optional<KnownCluster> cluster, ConnectionSettings access, bool
         Optional<String> storeFailure = Optional.empty();
         try {
             if (storesPassword || isShared) {
-                root = cluster.get().updateLogin(root, storesPassword);
+                root = new AuthRecord(cluster.get().folder()).updateLogin(root, storesPassword);
             }
             if (action == Action.ENABLE) {
                 new AuthRecord(cluster.get().folder()).set(true);

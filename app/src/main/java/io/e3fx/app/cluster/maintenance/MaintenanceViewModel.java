@@ -24,6 +24,7 @@ import io.e3fx.client.transport.FailureCause;
 import io.e3fx.files.SaveTarget;
 import io.e3fx.files.TemporaryPath;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.RunningCluster;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.SaveFileSize;
 import io.e3fx.launcher.cluster.spec.SavedCluster;
@@ -312,7 +313,7 @@ final class MaintenanceViewModel {
                 "",
                 (_, monitor) -> {
                     try (TemporaryPath temporary = file.temporary()) {
-                        local.save(temporary.path());
+                        new RunningCluster(local).save(temporary.path());
                         if (monitor.isCancelled()) {
                             return new Outcome.Cancelled();
                         }

@@ -38,7 +38,10 @@ public final class LocalLogin {
         if (stored.isPresent() && isDue) {
             try {
                 // Unlike a v3 login, a v2 login writes no Raft entry.
-                isOutdated = cluster.login(status, ApiVersion.V2).credentials().isEmpty();
+                isOutdated = new AuthRecord(cluster.folder())
+                        .login(status, ApiVersion.V2)
+                        .credentials()
+                        .isEmpty();
                 checked = stored;
                 readsSinceCheck = 0;
             } catch (InterruptedException _) {
@@ -66,7 +69,7 @@ public final class LocalLogin {
     public static ConnectionSettings verify(KnownCluster cluster, ConnectionSettings access)
             throws InterruptedException {
         try {
-            RootLogin login = cluster.login(cluster.readStatus(), ApiVersion.values());
+            RootLogin login = new AuthRecord(cluster.folder()).login(cluster.readStatus(), ApiVersion.values());
             if (!login.isUsed()) {
                 return access.withoutCredentials();
             }

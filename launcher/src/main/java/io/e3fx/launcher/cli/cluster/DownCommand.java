@@ -7,6 +7,7 @@ import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.RunningCluster;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import picocli.CommandLine.Command;
@@ -39,7 +40,7 @@ public final class DownCommand extends Subcommand {
     @Override
     public Integer call() throws CommandFailure, ClusterException, InterruptedException {
         KnownCluster known = context.existingCluster(cluster.name());
-        String done = known.execute(new ClusterCommand.Down(), NodeRuntime.find());
+        String done = new RunningCluster(known).execute(new ClusterCommand.Down(), NodeRuntime.find());
         context.console().out().println(known.name() + ": " + done);
         return ExitCode.OK;
     }

@@ -120,7 +120,7 @@ public final class EnvCommand extends Subcommand {
         if (setup.isPending()) {
             throw new CommandFailure(ExitCode.DEGRADED, setup.rejection().message());
         }
-        RootLogin login = known.login(status, ApiVersion.V3, ApiVersion.V2);
+        RootLogin login = new AuthRecord(known.folder()).login(status, ApiVersion.V3, ApiVersion.V2);
         login.advice().ifPresent(context::warn);
         if (status.ownership() == ClusterStatus.Ownership.DETACHED) {
             // Renew the certificates here, because a detached cluster has no owner process to do it.

@@ -7,6 +7,7 @@ import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.StoppedCluster;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import java.io.IOException;
@@ -44,10 +45,10 @@ public final class ResetCommand extends Subcommand {
         KnownCluster known = context.existingCluster(cluster.name());
         yes.confirmWipe(context, known);
         if (forget) {
-            known.wipe(KnownCluster.Extent.EVERYTHING);
+            new StoppedCluster(known).wipe(StoppedCluster.Extent.EVERYTHING);
             context.console().out().println(known.name() + ": deleted, including its size and ports");
         } else {
-            known.wipe(KnownCluster.Extent.DATA);
+            new StoppedCluster(known).wipe(StoppedCluster.Extent.DATA);
             context.console()
                     .out()
                     .println(known.name() + ": data deleted; '" + ClusterName.commandLine("up", known.name())

@@ -11,6 +11,7 @@ import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LastSnapshot;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.RunningCluster;
 import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.text.Sizes;
 import java.io.IOException;
@@ -70,13 +71,13 @@ public final class SaveCommand extends Subcommand {
         }
         if (known.readStatus().isRunning()) {
             new ClusterSetup(known.folder()).requireFinished();
-            known.save(file);
+            new RunningCluster(known).save(file);
         } else {
             context.console().err().println("The cluster is not running. Starting it temporarily…");
             try (LocalCluster started = LocalCluster.open(known.folder(), NodeRuntime.find(), _ -> {})) {
                 started.start();
                 started.awaitReady(READY_TIMEOUT);
-                known.save(file);
+                new RunningCluster(known).save(file);
             }
         }
         new LastSnapshot(known).set(file);

@@ -11,6 +11,7 @@ import io.e3fx.launcher.cli.eject.Shell;
 import io.e3fx.launcher.cli.terminal.AnsiColours;
 import io.e3fx.launcher.cli.terminal.Console;
 import io.e3fx.launcher.cli.terminal.Table;
+import io.e3fx.launcher.cluster.AuthRecord;
 import io.e3fx.launcher.cluster.ClusterAddresses;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
@@ -379,7 +380,7 @@ public final class UpReport implements ClusterListener {
 
     private static RootLogin login(ClusterStatus cluster) throws ClusterException, InterruptedException {
         try {
-            return new KnownCluster(cluster.layout().folder()).login(cluster, ApiVersion.V2);
+            return new AuthRecord(cluster.layout().folder()).login(cluster, ApiVersion.V2);
         } catch (IOException e) {
             throw new ClusterException("cannot read " + ClusterException.reason(e), e);
         }

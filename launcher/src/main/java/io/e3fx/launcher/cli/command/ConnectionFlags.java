@@ -12,6 +12,7 @@ import io.e3fx.client.transport.Environment;
 import io.e3fx.launcher.cli.command.TargetOptions.Target;
 import io.e3fx.launcher.cli.etcdctl.ConnectionSettings;
 import io.e3fx.launcher.cli.etcdctl.LocalChecks;
+import io.e3fx.launcher.cluster.AuthRecord;
 import io.e3fx.launcher.cluster.ClusterAddresses;
 import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;
@@ -145,8 +146,9 @@ public final class ConnectionFlags {
         LocalAccess own = status.layout().access();
         TlsFiles files =
                 own.security().tls() ? new ConnectionSettings(this::typed).tlsFiles(own.tlsFiles()) : tlsFiles();
-        Optional<Credentials> login =
-                typed("--user").isPresent() ? credentials() : localLogin(known.login(status, api));
+        Optional<Credentials> login = typed("--user").isPresent()
+                ? credentials()
+                : localLogin(new AuthRecord(known.folder()).login(status, api));
         ClusterAddresses addresses = known.addresses(status);
         addresses.warnings().forEach(context::warn);
         return target("cluster '" + known.name() + "'", addresses.endpoints(), limits, files, login);

@@ -10,6 +10,7 @@ import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.MemberRoles;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.RunningCluster;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -54,9 +55,9 @@ abstract class MemberCommand extends Subcommand {
         return ExitCode.OK;
     }
 
-    /** Executes the command with {@link KnownCluster#execute}, and prints the result. */
+    /** Executes the command with {@link RunningCluster#execute}, and prints the result. */
     final void send(KnownCluster known, ClusterCommand command) throws ClusterException, InterruptedException {
-        context.console().out().println(known.execute(command, NodeRuntime.find()));
+        context.console().out().println(new RunningCluster(known).execute(command, NodeRuntime.find()));
     }
 
     /**

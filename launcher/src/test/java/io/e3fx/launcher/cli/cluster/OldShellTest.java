@@ -7,6 +7,7 @@ import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cli.command.EndpointsOrigin;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.StoppedCluster;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -64,7 +65,7 @@ class OldShellTest {
         assertRejected(line, status);
         ClusterFixture.prepare(cluster.folder(), 1);
         assertRejected(line, status);
-        cluster.wipe(KnownCluster.Extent.EVERYTHING);
+        new StoppedCluster(cluster).wipe(StoppedCluster.Extent.EVERYTHING);
         shell.remove("E3FX_CLUSTER");
         assertRejected(line, status);
     }

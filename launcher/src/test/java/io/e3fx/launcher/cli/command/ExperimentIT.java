@@ -13,6 +13,7 @@ import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.LocalCluster;
 import io.e3fx.launcher.cluster.MemberAdmin;
 import io.e3fx.launcher.cluster.NodeRuntime;
+import io.e3fx.launcher.cluster.RunningCluster;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.process.ProcessState;
@@ -134,7 +135,8 @@ class ExperimentIT {
         cluster.commandReceiver().executeCommand(new ClusterCommand.Kill("etcd3"));
         assertThat(run("kill-leader").err()).contains("stopped or paused: etcd3");
 
-        known.execute(new ClusterCommand.StartAfter("etcd3", Duration.ofMillis(100)), NodeRuntime.find());
+        new RunningCluster(known)
+                .execute(new ClusterCommand.StartAfter("etcd3", Duration.ofMillis(100)), NodeRuntime.find());
 
         ClusterFixture.await("restarted", TIMEOUT, () -> cluster.status("etcd3") instanceof ProcessState.Running);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.launcher.cluster.KnownCluster;
+import io.e3fx.launcher.cluster.StoppedCluster;
 import io.e3fx.launcher.cluster.files.ProcessTable.Exit;
 import io.e3fx.launcher.cluster.files.ProcessTable.Run;
 import io.e3fx.launcher.cluster.process.ProcessIdentity;
@@ -168,7 +169,8 @@ class ClusterFilesTest {
                 OptionalInt.empty(),
                 ClusterSettings.NONE));
 
-        new KnownCluster(shifted.folder()).configure(Optional.empty(), List.of(), 2389, ClusterSpec.ANY);
+        new StoppedCluster(new KnownCluster(shifted.folder()))
+                .configure(Optional.empty(), List.of(), 2389, ClusterSpec.ANY);
 
         assertThat(shifted.record().orElseThrow().members())
                 .containsExactly(new ClusterRecord.Entry("etcd1", ports, Origin.INITIAL));

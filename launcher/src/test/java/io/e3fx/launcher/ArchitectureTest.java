@@ -13,6 +13,8 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.e3fx.testkit.MainClasses;
 import io.e3fx.testkit.PackageTable;
 
@@ -93,6 +95,12 @@ class ArchitectureTest {
             slices().matching("io.e3fx.(**)").should().beFreeOfCycles();
 
     @ArchTest
+    static final ArchRule localClusterClassesHaveNoCycles = slices().assignedFrom(
+                    topLevelClassesOf("io.e3fx.launcher.cluster"))
+            .should()
+            .beFreeOfCycles();
+
+    @ArchTest
     static final ArchRule nothingDependsOnNodeOrApp = noClasses()
             .should()
             .dependOnClassesThat()
@@ -132,6 +140,26 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackage("io.e3fx.launcher.cli.terminal..")
             .should(notAccessStandardStreams());
+
+    /** Makes a slice of each top-level class, together with its nested classes. */
+    private static SliceAssignment topLevelClassesOf(String packageName) {
+        return new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                if (!type.getPackageName().equals(packageName)) {
+                    return SliceIdentifier.ignore();
+                }
+                return type.getEnclosingClass()
+                        .map(this::getIdentifierOf)
+                        .orElseGet(() -> SliceIdentifier.of(type.getSimpleName()));
+            }
+
+            @Override
+            public String getDescription() {
+                return "the top-level classes of " + packageName;
+            }
+        };
+    }
 
     private static ArchCondition<JavaClass> notAccessStandardStreams() {
         return new ArchCondition<>("not touch System.in, System.out or System.err") {

@@ -30,7 +30,7 @@ public final class AuthSetup {
     private AuthSetup() {}
 
     /** Enables auth, and waits until every ready member enforces it. The cluster's record must have auth. */
-    public static void run(LocalCluster cluster) throws ClusterException, InterruptedException {
+    static void run(OwnedMembers cluster) throws ClusterException, InterruptedException {
         LocalAccess access = cluster.layout().access();
         long end = System.nanoTime() + DEADLINE.toNanos();
         while (true) {
@@ -76,7 +76,7 @@ public final class AuthSetup {
         }
     }
 
-    private static List<MemberLayout> serving(LocalCluster cluster) throws ClusterException {
+    private static List<MemberLayout> serving(OwnedMembers cluster) throws ClusterException {
         List<MemberLayout> serving = cluster.processes().stream()
                 .filter(NodeProcess::isServing)
                 .map(NodeProcess::member)

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Returns a temporary cluster to the state in which it became ready. Thread-safe: resets run one at a time. */
-final class ClusterReset implements LocalCluster.ResetAction, AutoCloseable {
+final class ClusterReset implements CommandHandler.ResetAction, AutoCloseable {
     private record Clients(V3Client v3, V2Client v2) {}
 
     private final LocalCluster cluster;
@@ -70,7 +70,7 @@ final class ClusterReset implements LocalCluster.ResetAction, AutoCloseable {
     private void restoreMembers() throws ClusterException, InterruptedException {
         ClusterCommand.Receiver commands = cluster.commandReceiver();
         List<String> absent = new ArrayList<>();
-        for (NodeProcess process : cluster.processes()) {
+        for (NodeProcess process : cluster.members().processes()) {
             String name = process.member().name();
             if (process.isRunning() && !process.isAwake()) {
                 var _ = commands.executeCommand(new ClusterCommand.Resume(name));

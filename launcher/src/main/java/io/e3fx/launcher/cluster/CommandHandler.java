@@ -26,20 +26,29 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
     /** Long enough for a member to start and replay its log on a slow, busy machine. Starting usually takes seconds. */
     private static final Duration READY_DEADLINE = Duration.ofMinutes(2);
 
-    private final LocalCluster cluster;
+    /** Returns a cluster to its initial state. */
+    @FunctionalInterface
+    interface ResetAction {
+        /** Blocks until the cluster is reset, and returns a sentence for the user. May be called concurrently. */
+        String run() throws ClusterException, InterruptedException;
+    }
+
+    private final OwnedMembers cluster;
+    private final MemberChanges changes;
     private final CountDownLatch down = new CountDownLatch(1);
     private final Map<String, Thread> delayedStarts = new ConcurrentHashMap<>();
 
     private final CommandGate gate = new CommandGate();
 
     private final MemberAdmins admins = new MemberAdmins();
-    private volatile Optional<LocalCluster.ResetAction> reset = Optional.empty();
+    private volatile Optional<ResetAction> reset = Optional.empty();
 
-    CommandHandler(LocalCluster cluster) {
+    CommandHandler(OwnedMembers cluster, MemberChanges changes) {
         this.cluster = cluster;
+        this.changes = changes;
     }
 
-    void allowReset(LocalCluster.ResetAction action) {
+    void allowReset(ResetAction action) {
         reset = Optional.of(action);
     }
 
@@ -151,20 +160,20 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
                         .run();
             case ClusterCommand.Add(var name, var isLearner) -> {
                 cluster.runtime().requireNotUpgraded();
-                String member = cluster.changes().add(name, isLearner);
+                String member = changes.add(name, isLearner);
                 yield member + " is ready at " + cluster.layout().member(member).endpoint()
                         + (isLearner ? " as a learner" : "");
             }
             case ClusterCommand.Promote(var member) ->
-                member + (cluster.changes().promote(member) ? " was promoted to a voter" : " is already a voter");
+                member + (changes.promote(member) ? " was promoted to a voter" : " is already a voter");
             case ClusterCommand.Remove(var member) -> {
-                cluster.changes().remove(member);
+                changes.remove(member);
                 lastFault(member).clear();
                 yield member + " was removed and its data deleted";
             }
             case ClusterCommand.Wipe(var member) -> {
                 cluster.runtime().requireNotUpgraded();
-                cluster.changes().wipe(member);
+                changes.wipe(member);
                 yield member + " was wiped and has rejoined as a new member";
             }
             case ClusterCommand.Down() -> {
@@ -187,7 +196,7 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
             } catch (ClusterException e) {
                 // Report the exception only if it left a membership change incomplete. If the process failed to start,
                 // the process reports that itself.
-                cluster.changes().reportIfUnfinished(name, e);
+                changes.reportIfUnfinished(name, e);
             } catch (NoSuchElementException | InterruptedException _) {
                 // The member was removed, or the cluster was closed.
             } finally {
@@ -214,7 +223,7 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
                 lastFault(name).clear();
             }
             delayedStarts.remove(name);
-            if (cluster.changes().isUnfinished(name)) {
+            if (changes.isUnfinished(name)) {
                 unfinished.add(name);
             } else {
                 started.add(cluster.startOnFreePort(name));
@@ -222,14 +231,14 @@ final class CommandHandler implements ClusterCommand.Receiver, ClusterCommand.Re
         }
         for (String name : unfinished) {
             NodeProcess process = cluster.member(name);
-            if (!cluster.quorum().hasMajority() && cluster.changes().mayRun(process.member())) {
+            if (!cluster.quorum().hasMajority() && changes.mayRun(process.member())) {
                 process.start();
                 started.add(process);
             }
         }
         cluster.awaitStart(started, READY_DEADLINE, READY_DEADLINE);
         for (String name : unfinished) {
-            cluster.changes().finish(name);
+            changes.finish(name);
         }
         List<String> outcomes = new ArrayList<>();
         for (String name : names) {

@@ -19,7 +19,7 @@ final class Housekeeping implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final Duration RENEWAL_INTERVAL = Duration.ofHours(1);
 
-    private final LocalCluster cluster;
+    private final OwnedMembers cluster;
     private final DiskSpaceWait waiting = new DiskSpaceWait();
     private final Thread thread = Scheduler.SYSTEM
             .threads("housekeeping")
@@ -27,7 +27,7 @@ final class Housekeeping implements AutoCloseable {
 
     private Instant nextRenewal = Instant.now().plus(RENEWAL_INTERVAL);
 
-    Housekeeping(LocalCluster cluster) {
+    Housekeeping(OwnedMembers cluster) {
         this.cluster = cluster;
     }
 

@@ -1,13 +1,11 @@
 package io.e3fx.launcher.cluster;
 
-import io.e3fx.client.ClientOptions;
 import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.keyspace.formats.SpooledFile;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
-import io.e3fx.launcher.cluster.files.ProcessTableFile;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import io.e3fx.launcher.cluster.owner.OwnerLink;
 import io.e3fx.launcher.cluster.owner.OwnerPort;
@@ -17,27 +15,17 @@ import io.e3fx.launcher.cluster.spec.ClusterException;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterListener;
-import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
-import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.Quorum;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A cluster on this machine, with one process per member and persistent data. Thread-safe.
@@ -63,55 +51,35 @@ public final class LocalCluster implements AutoCloseable {
     /** Whether this owner holds a detached cluster only to execute commands. */
     private final boolean isTemporary;
 
-    /** Held while members are started. Acquired before {@code ClustersLock} and {@code members}. */
-    private final Object starts = new Object();
-
     private final ClusterOpening opening;
     private final ClusterSetup setup;
-    private final NodeRuntime runtime;
-    private final ClusterListener listener;
-    private final V2Client client;
-    private final ProcessTableFile table;
+    private final OwnedMembers members;
     private final Thread leaderWatch =
             Thread.ofPlatform().daemon().name("leader").unstarted(this::watchLeader);
     private final Housekeeping housekeeping;
     private final MemberChanges changes;
     private final CommandHandler handler;
     private final OwnerPort ownerPort;
-    private final ExecutorService deliveries =
-            Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
-    private final AtomicBoolean closed = new AtomicBoolean();
-    private final AtomicReference<CountDownLatch> nextChange = new AtomicReference<>(new CountDownLatch(1));
-    private volatile boolean hasStarted;
     private volatile boolean stopsEvenIfDetached;
     private volatile boolean followsLeader = true;
     private volatile boolean hasReportedLeader;
     private volatile Optional<SpooledFile> seed = Optional.empty();
-
-    // Guarded by synchronized (members). The record may also be read without the lock.
-    private final SequencedMap<String, NodeProcess> members = new LinkedHashMap<>();
-    private volatile ClusterRecord record;
 
     private LocalCluster(ClusterOpening opening, boolean isTemporary, NodeRuntime runtime, ClusterListener listener)
             throws IOException {
         this.opening = opening;
         this.isTemporary = isTemporary;
         this.setup = new ClusterSetup(opening.files().folder());
-        this.runtime = runtime;
-        this.listener = listener;
-        this.record = opening.cluster();
-        ClusterLayout layout = layout();
-        this.changes = new MemberChanges(this);
-        this.handler = new CommandHandler(this);
-        ClientOptions options = setup.admitted(layout.access().guestOptions())
-                .withLimits(layout.access().checkLimits());
-        // Bind the port before creating the client, so that a failure to bind leaves nothing to close.
-        this.ownerPort = new OwnerPort(opening.files().commandPortFile(), handler, handler, this::release);
-        this.client = new V2Client(layout.endpoints(), options);
-        this.table = new ProcessTableFile(opening.files());
-        this.housekeeping = new Housekeeping(this);
-        for (String name : record.ports().keySet()) {
-            members.put(name, process(layout, name));
+        this.members = new OwnedMembers(opening.files(), opening.cluster(), runtime, listener);
+        this.changes = new MemberChanges(members);
+        this.handler = new CommandHandler(members, changes);
+        this.housekeeping = new Housekeeping(members);
+        members.observeEvents(housekeeping::onEvent);
+        try {
+            this.ownerPort = new OwnerPort(opening.files().commandPortFile(), handler, handler, this::release);
+        } catch (IOException e) {
+            members.close();
+            throw e;
         }
     }
 
@@ -167,15 +135,11 @@ public final class LocalCluster implements AutoCloseable {
 
     private void begin() throws IOException {
         try {
-            hasStarted = !opening.runningProcesses().isEmpty();
-            if (!hasStarted && !isTemporary) {
-                table.markStopped();
-                // No member is running, perhaps because of a reboot, so the cluster is no longer detached.
-                opening.files().clearDetached();
+            if (opening.runningProcesses().isEmpty() && !isTemporary) {
+                members.markStopped();
             }
-            opening.portShifts().forEach(this::emit);
-            layout().members().forEach(this::portsAssigned);
-            opening.runningProcesses().forEach((name, found) -> member(name).adopt(found));
+            opening.portShifts().forEach(members::emit);
+            members.adopt(opening.runningProcesses());
             opening.files().saveOwner(layout().endpoints());
             ownerPort.open();
             leaderWatch.start();
@@ -190,11 +154,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Reads the current layout, which other clients can change at any time. */
     public ClusterLayout layout() {
-        return ClusterLayout.read(opening.files().folder(), record);
-    }
-
-    NodeRuntime runtime() {
-        return runtime;
+        return members.layout();
     }
 
     /**
@@ -204,14 +164,7 @@ public final class LocalCluster implements AutoCloseable {
      * @throws ClusterException if the cluster is closed before or during the call
      */
     public void start() throws ClusterException {
-        synchronized (starts) {
-            for (NodeProcess process : processes()) {
-                if (changes.mayRun(process.member())) {
-                    process.start();
-                }
-            }
-            hasStarted = true;
-        }
+        members.startAll(changes::mayRun);
     }
 
     /**
@@ -228,10 +181,10 @@ public final class LocalCluster implements AutoCloseable {
      *     closed during the wait
      */
     public void awaitReady(Duration gracePeriod) throws ClusterException, InterruptedException {
-        List<NodeProcess> settled = new ArrayList<>(processes());
+        List<NodeProcess> settled = new ArrayList<>(members.processes());
         settled.removeIf(process -> changes.isUnfinished(process.member().name()));
-        awaitStart(settled, gracePeriod, StartWait.NO_TIMEOUT);
-        if (closed.get()) {
+        members.awaitStart(settled, gracePeriod, StartWait.NO_TIMEOUT);
+        if (members.isClosed()) {
             throw new ClusterException("the cluster was closed: open it again");
         }
         if (quorum().running() == 0) {
@@ -245,11 +198,11 @@ public final class LocalCluster implements AutoCloseable {
         }
         ClusterLayout layout = layout();
         if (new ClusterSecrets(layout.access()).isAuthPending()) {
-            AuthSetup.run(this);
+            enableAuth();
         }
         dropInitialSnapshot();
         if (seed.isPresent()) {
-            Seeding.run(seed.get(), layout, () -> closed.get() || !quorum().hasMajority());
+            Seeding.run(seed.get(), layout, () -> members.isClosed() || !quorum().hasMajority());
             seed = Optional.empty();
         }
         if (setup.isPending()) {
@@ -261,21 +214,26 @@ public final class LocalCluster implements AutoCloseable {
         changes.finishAll();
     }
 
-    /** Lets clients in, and emits the {@link ClusterEvent.Ready} events that {@link #emit} has withheld. */
+    /** Enables auth, and waits until every ready member enforces it. The cluster's record must have auth. */
+    public void enableAuth() throws ClusterException, InterruptedException {
+        AuthSetup.run(members);
+    }
+
+    /** Lets clients in, and emits the {@link ClusterEvent.Ready} events that {@link OwnedMembers#emit} has withheld. */
     private void finishSetup() throws ClusterException, InterruptedException {
-        setup.finish(processes());
-        for (NodeProcess process : processes()) {
+        setup.finish(members.processes());
+        for (NodeProcess process : members.processes()) {
             if (process.isServing()) {
-                emit(new ClusterEvent.Ready(
+                members.emit(new ClusterEvent.Ready(
                         process.member().name(), process.member().endpoint()));
             }
         }
-        awaitDeliveries();
+        members.awaitDeliveries();
     }
 
     /** Deletes the initial snapshot once all initial members have restored it. */
     private void dropInitialSnapshot() {
-        if (processes().stream().allMatch(NodeProcess::isServing)) {
+        if (members.processes().stream().allMatch(NodeProcess::isServing)) {
             try {
                 Files.deleteIfExists(opening.files().initialSnapshot());
             } catch (IOException _) {
@@ -284,26 +242,9 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Waits for the given members to become ready, fail or time out. */
-    void awaitStart(List<NodeProcess> started, Duration gracePeriod, Duration deadline) throws InterruptedException {
-        new StartWait(started, this::quorum, this::emit, nextChange::get).await(gracePeriod, deadline);
-        awaitDeliveries();
-    }
-
-    /** Waits until the listener has received all queued events. */
-    private void awaitDeliveries() throws InterruptedException {
-        CountDownLatch delivered = new CountDownLatch(1);
-        try {
-            deliveries.execute(delivered::countDown);
-            delivered.await();
-        } catch (RejectedExecutionException _) {
-            // The cluster is closing, and close() delivers the queued events.
-        }
-    }
-
     /** Returns the client endpoints of the members that are running and not paused. */
     public List<Endpoint> endpoints() {
-        return processes().stream()
+        return members.processes().stream()
                 .filter(NodeProcess::isAwake)
                 .map(process -> process.member().endpoint())
                 .toList();
@@ -311,10 +252,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Counts the members that are running and not paused. */
     public Quorum quorum() {
-        return layout().quorum(processes().stream()
-                .filter(NodeProcess::isAwake)
-                .map(process -> process.member().name())
-                .toList());
+        return members.quorum();
     }
 
     /**
@@ -324,21 +262,7 @@ public final class LocalCluster implements AutoCloseable {
      * @throws NoSuchElementException if there is no such member
      */
     public void start(String member) throws ClusterException {
-        synchronized (starts) {
-            member(member).start();
-        }
-    }
-
-    /** Starts the member unless it is running. Assigns its client port first, as opening the cluster does. */
-    NodeProcess startOnFreePort(String name) throws ClusterException, InterruptedException {
-        synchronized (starts) {
-            if (!member(name).isRunning()) {
-                changes.assignClientPort(name);
-            }
-            NodeProcess process = member(name);
-            process.start();
-            return process;
-        }
+        members.start(member);
     }
 
     /** Responds to a process that asks for the cluster. */
@@ -349,34 +273,16 @@ public final class LocalCluster implements AutoCloseable {
         return handler.releaseIfIdle() ? OwnerLink.Release.NOW : OwnerLink.Release.REJECTED;
     }
 
-    /** Forbids further starts if the members were started and all have exited since. Returns whether that is so. */
-    boolean retireIfIdle() {
-        synchronized (starts) {
-            if (!hasStarted || allProcesses().stream().anyMatch(NodeProcess::isRunning)) {
-                return false;
-            }
-            allProcesses().forEach(NodeProcess::retire);
-            return true;
-        }
-    }
-
     /**
      * Returns the state of the member's process. A member that is being added or removed may have no process, and then
      * counts as stopped.
      */
     public ProcessState status(String member) {
-        return find(member).map(NodeProcess::status).orElseGet(ProcessState.Stopped::new);
+        return members.status(member);
     }
 
-    /** Like {@link #status}, but notices if another program has paused the process. */
-    ProcessState observe(String member) {
-        return find(member).map(NodeProcess::observe).orElseGet(ProcessState.Stopped::new);
-    }
-
-    private Optional<NodeProcess> find(String member) {
-        synchronized (members) {
-            return Optional.ofNullable(members.get(member));
-        }
+    OwnedMembers members() {
+        return members;
     }
 
     MemberChanges changes() {
@@ -388,15 +294,8 @@ public final class LocalCluster implements AutoCloseable {
         return handler;
     }
 
-    /** Returns a cluster to its initial state. */
-    @FunctionalInterface
-    interface ResetAction {
-        /** Blocks until the cluster is reset, and returns a sentence for the user. May be called concurrently. */
-        String run() throws ClusterException, InterruptedException;
-    }
-
     /** Makes the cluster accept {@link ClusterCommand.Reset}, which it otherwise rejects. */
-    void allowReset(ResetAction action) {
+    void allowReset(CommandHandler.ResetAction action) {
         handler.allowReset(action);
     }
 
@@ -415,7 +314,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Stops all members concurrently and waits for their processes to exit. */
     public void stop() throws InterruptedException {
-        MembersShutdown.stop(allProcesses());
+        members.stop();
     }
 
     /**
@@ -434,11 +333,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Reverts detaching the cluster, so that the members exit when this owner does. */
     public void stopWithOwner() throws ClusterException {
-        try {
-            opening.files().clearDetached();
-        } catch (IOException e) {
-            throw new ClusterException("cannot clear the cluster's detached marker: " + e.getMessage(), e);
-        }
+        members.stopWithOwner();
     }
 
     /** Whether the members outlive this owner. */
@@ -469,98 +364,31 @@ public final class LocalCluster implements AutoCloseable {
         } else if (isDetached()) {
             handler.drain(OwnerLock.HANDOVER_TIMEOUT);
         }
-        if (!closed.compareAndSet(false, true)) {
+        // Forbid further starts first, so that no other thread can restart a member after it is stopped.
+        if (!members.beginClosing()) {
             return;
         }
-        // Forbid further starts first, so that no other thread can restart a member after it is stopped.
-        allProcesses().forEach(NodeProcess::retire);
-        signalChange();
         handler.close();
         ownerPort.close();
         housekeeping.close();
         leaderWatch.interrupt();
         boolean stopsAll = stopsEvenIfDetached || !isDetached();
-        boolean interrupted = stopsAll && MembersShutdown.stopUninterruptibly(allProcesses());
-        client.close();
-        deliveries.close();
+        boolean interrupted = stopsAll && MembersShutdown.stopUninterruptibly(members.allProcesses());
+        members.close();
         try {
             opening.files().removeOwner();
         } catch (IOException _) {
             // A leftover owner file is harmless, because the next owner overwrites it.
         }
-        table.close();
         opening.release();
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Returns the processes of the current members, in member order. */
-    List<NodeProcess> processes() {
-        ClusterLayout layout = layout();
-        return allProcesses().stream()
-                .filter(process -> !layout.isRemoved(process.member().name()))
-                .toList();
-    }
-
-    /** Includes removed members. One that was paused or isolated has not noticed its removal, and still runs. */
-    private List<NodeProcess> allProcesses() {
-        synchronized (members) {
-            return List.copyOf(members.values());
-        }
-    }
-
-    ClusterRecord record() {
-        return record;
-    }
-
-    /**
-     * Saves a member in {@code cluster.json} without starting it. An existing member of the same name is replaced, and
-     * must not be running.
-     *
-     * @throws ClusterException if the entry cannot be saved, or the cluster is closed
-     */
-    void putEntry(ClusterRecord.Entry entry) throws ClusterException {
-        synchronized (members) {
-            saveRecord(record.with(entry));
-            members.put(entry.name(), process(layout(), entry.name()));
-        }
-    }
-
-    /** Persists the progress of a membership change. */
-    void updateEntry(ClusterRecord.Entry entry) throws ClusterException {
-        synchronized (members) {
-            saveRecord(record.with(entry));
-        }
-    }
-
-    /** Removes a member from {@code cluster.json} and from the process table. Its process must have exited. */
-    void removeEntry(String name) throws ClusterException {
-        synchronized (members) {
-            saveRecord(record.without(name));
-            members.remove(name);
-        }
-        table.forget(name);
-    }
-
-    private void saveRecord(ClusterRecord next) throws ClusterException {
-        if (closed.get()) {
-            throw new ClusterException("the cluster was closed: open it again");
-        }
-        try {
-            ClusterRecord saved = opening.files().saveKeepingAuth(next);
-            opening.files()
-                    .saveOwner(
-                            ClusterLayout.read(opening.files().folder(), saved).endpoints());
-            record = saved;
-        } catch (IOException e) {
-            throw new ClusterException("cannot write " + ClusterException.reason(e), e);
-        }
-    }
-
     /** Returns the client for health checks, which has short timeouts. The caller must not close it. */
     public V2Client client() {
-        return client;
+        return members.client();
     }
 
     /** Stops polling for the leader once one has been reported, for an owner that polls the members itself. */
@@ -576,11 +404,11 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private void watchLeader() {
-        new MemberPoller(client, Scheduler.SYSTEM).watchLeader(this::servingEndpoints, this::leaderFound);
+        new MemberPoller(members.client(), Scheduler.SYSTEM).watchLeader(this::servingEndpoints, this::leaderFound);
     }
 
     private List<Endpoint> servingEndpoints() {
-        return allProcesses().stream()
+        return members.allProcesses().stream()
                 .filter(NodeProcess::isServing)
                 .map(process -> process.member().endpoint())
                 .toList();
@@ -589,52 +417,8 @@ public final class LocalCluster implements AutoCloseable {
     private void leaderFound(Endpoint leader) {
         layout().members().stream()
                 .filter(member -> member.endpoint().equals(leader))
-                .forEach(member -> emit(new ClusterEvent.LeaderKnown(member.name())));
+                .forEach(member -> members.emit(new ClusterEvent.LeaderKnown(member.name())));
         hasReportedLeader = true;
         stopLeaderWatchIfDone();
-    }
-
-    private void portsAssigned(MemberLayout member) {
-        emit(new ClusterEvent.PortsAssigned(member.name(), member.ports()));
-    }
-
-    /** Queues an event for in-order delivery to the listener. */
-    void emit(ClusterEvent event) {
-        if (event instanceof ClusterEvent.Ready && setup.isPending()) {
-            signalChange();
-            return;
-        }
-        if (event instanceof ClusterEvent.ProcessStarted) {
-            var _ = opening.files().sizeAtStopFile().toFile().delete();
-        }
-        table.onEvent(event);
-        try {
-            deliveries.execute(() -> listener.onEvent(event));
-        } catch (RejectedExecutionException _) {
-            // The cluster is closed, so the event is dropped.
-        }
-        // Notify housekeeping last, so that any events that it emits are queued after this event.
-        housekeeping.onEvent(event);
-        signalChange();
-    }
-
-    private void signalChange() {
-        nextChange.getAndSet(new CountDownLatch(1)).countDown();
-    }
-
-    private NodeProcess process(ClusterLayout layout, String name) {
-        MemberLayout member = layout.member(name);
-        return new NodeProcess(member, runtime, NodeCommand.of(runtime, layout, member), client, table, this::emit);
-    }
-
-    NodeProcess member(String name) {
-        synchronized (members) {
-            NodeProcess process = members.get(name);
-            if (process == null) {
-                throw new NoSuchElementException(
-                        "unknown member " + name + ": the members are " + String.join(", ", members.keySet()));
-            }
-            return process;
-        }
     }
 }

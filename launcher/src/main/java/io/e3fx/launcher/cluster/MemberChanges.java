@@ -47,10 +47,10 @@ final class MemberChanges {
 
     private static final Duration PAUSE = Duration.ofMillis(20);
 
-    private final LocalCluster cluster;
+    private final OwnedMembers cluster;
     private final ReentrantLock changeLock = new ReentrantLock(true);
 
-    MemberChanges(LocalCluster cluster) {
+    MemberChanges(OwnedMembers cluster) {
         this.cluster = cluster;
     }
 
@@ -226,28 +226,6 @@ final class MemberChanges {
             MemberPorts ports = plan.ports().firstEntry().getValue();
             cluster.putEntry(new Entry(name, ports, origin, Optional.of(new Unfinished.Joining())));
             cluster.emit(new ClusterEvent.PortsAssigned(name, ports));
-        } catch (IOException e) {
-            throw new ClusterException("cannot use " + ClusterException.reason(e), e);
-        }
-    }
-
-    /** Moves a stopped member off a busy client port, or back to its preferred one. */
-    void assignClientPort(String name) throws ClusterException, InterruptedException {
-        PortProbe probe = PortProbe.of(cluster.record().settings());
-        if (!PortPlan.mayMove(cluster.record(), List.of(name), probe)) {
-            return;
-        }
-        Path folder = cluster.layout().folder();
-        try (ClustersLock _ = ClustersLock.acquire(OtherClusterPorts.clustersFolder(folder))) {
-            ClusterRecord record = cluster.record();
-            PortPlan plan = PortPlan.restarting(record, List.of(name), new ClusterFiles(folder).portsOfOtherClusters(), probe);
-            Entry moved = plan.applyTo(record).entry(name);
-            if (!moved.equals(record.entry(name))) {
-                cluster.putEntry(moved);
-                cluster.client().useEndpoints(cluster.layout().endpoints());
-                plan.shifts().forEach(cluster::emit);
-                cluster.emit(new ClusterEvent.PortsAssigned(name, moved.ports()));
-            }
         } catch (IOException e) {
             throw new ClusterException("cannot use " + ClusterException.reason(e), e);
         }

@@ -79,7 +79,7 @@ public final class TemporaryCluster implements AutoCloseable {
                 throw new ClusterException(failed.message(member.name()));
             }
         }
-        if (!cluster.processes().stream().allMatch(NodeProcess::isServing)) {
+        if (!cluster.members().processes().stream().allMatch(NodeProcess::isServing)) {
             throw new ClusterException("not all members became ready");
         }
     }

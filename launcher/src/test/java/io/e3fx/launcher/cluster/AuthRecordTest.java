@@ -64,7 +64,7 @@ class AuthRecordTest {
     void ownersMembershipChangeKeepsAuth() throws Exception {
         try (LocalCluster owner = LocalCluster.open(cluster.folder(), NodeRuntime.find(), _ -> {})) {
             auth.set(true);
-            owner.removeEntry("etcd3");
+            owner.members().removeEntry("etcd3");
         }
 
         assertThat(cluster.readStatus().members()).hasSize(2);

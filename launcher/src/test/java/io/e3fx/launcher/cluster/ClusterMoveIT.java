@@ -50,7 +50,8 @@ class ClusterMoveIT {
             try (ServerSocket _ = new ServerSocket(base + 51, 1, InetAddress.ofLiteral("127.0.0.1"))) {
                 assertThatThrownBy(() -> ClusterMove.run(known, base + 40))
                         .hasMessageStartingWith("port " + (base + 51));
-                assertThat(new ClusterFiles(known.folder()).ports().getFirst().clientPort()).isEqualTo(base);
+                assertThat(new ClusterFiles(known.folder()).ports().getFirst().clientPort())
+                        .isEqualTo(base);
             }
 
             // No member learns of the first move, and etcd2 misses the second too.
@@ -62,7 +63,7 @@ class ClusterMoveIT {
                 ClusterFixture.await(
                         "a ready member",
                         TIMEOUT,
-                        () -> cluster.processes().stream().anyMatch(NodeProcess::isServing));
+                        () -> cluster.members().processes().stream().anyMatch(NodeProcess::isServing));
                 new ClusterFiles(known.folder()).runningProcesses().forEach(ProcessHandle::destroyForcibly);
             }
 
@@ -70,7 +71,8 @@ class ClusterMoveIT {
             ClusterMove.run(known, base + 20);
             try (LocalCluster cluster = start(known, ClusterSpec.ANY)) {
                 cluster.awaitReady(TIMEOUT);
-                assertThat(new ClusterFiles(known.folder()).ports().getFirst().clientPort()).isEqualTo(base + 20);
+                assertThat(new ClusterFiles(known.folder()).ports().getFirst().clientPort())
+                        .isEqualTo(base + 20);
                 assertThat(read(cluster.layout())).isEqualTo(before);
 
                 cluster.changes().wipe("etcd1");

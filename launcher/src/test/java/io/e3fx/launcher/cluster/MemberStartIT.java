@@ -58,20 +58,20 @@ class MemberStartIT {
         cluster.awaitReady(TIMEOUT);
 
         // Simulate an addition that was interrupted before the cluster had accepted the member.
-        cluster.putEntry(joining);
+        cluster.members().putEntry(joining);
         assertStartCompletesChange();
 
         // Simulate an addition that was interrupted after etcd2 had joined. This time, the cluster has no quorum until
         // etcd2 starts.
-        cluster.member("etcd2").stop(TIMEOUT);
-        cluster.updateEntry(joining);
+        cluster.members().member("etcd2").stop(TIMEOUT);
+        cluster.members().updateEntry(joining);
         assertStartCompletesChange();
     }
 
     @Test
     @Tag("long")
     void reportsMembershipChangeThatCannotBeCompleted() throws Exception {
-        cluster.putEntry(joining);
+        cluster.members().putEntry(joining);
 
         startAndAwaitOutcome();
 
@@ -82,17 +82,20 @@ class MemberStartIT {
     /** A change that is still in progress must not overwrite the file of the cluster's next owner. */
     @Test
     void closedClusterRecordsNoChange() throws Exception {
-        cluster.putEntry(joining);
+        cluster.members().putEntry(joining);
         cluster.close();
 
-        assertThatThrownBy(() -> cluster.updateEntry(joining.withoutChange())).hasMessageContaining("was closed");
-        assertThatThrownBy(() -> cluster.removeEntry("etcd2")).hasMessageContaining("was closed");
-        assertThat(cluster.record().unfinished()).contains(joining);
+        assertThatThrownBy(() -> cluster.members().updateEntry(joining.withoutChange()))
+                .hasMessageContaining("was closed");
+        assertThatThrownBy(() -> cluster.members().removeEntry("etcd2")).hasMessageContaining("was closed");
+        assertThat(cluster.members().record().unfinished()).contains(joining);
     }
 
     private void assertStartCompletesChange() throws Exception {
         startAndAwaitOutcome();
-        assertThat(cluster.record().unfinished()).as("after %s", events).isEmpty();
+        assertThat(cluster.members().record().unfinished())
+                .as("after %s", events)
+                .isEmpty();
         assertThat(cluster.status("etcd2")).isInstanceOf(ProcessState.Running.class);
     }
 
@@ -101,7 +104,7 @@ class MemberStartIT {
         ClusterFixture.await(
                 "the start succeeds or fails",
                 TIMEOUT,
-                () -> cluster.record().unfinished().isEmpty()
+                () -> cluster.members().record().unfinished().isEmpty()
                         || events.stream()
                                 .anyMatch(event -> event instanceof ClusterEvent.Died
                                         || event instanceof ClusterEvent.ChangeUnfinished));

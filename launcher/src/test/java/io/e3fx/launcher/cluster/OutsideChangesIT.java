@@ -152,7 +152,8 @@ class OutsideChangesIT {
             cluster.start();
             cluster.awaitReady(TIMEOUT);
             MemberLayout first = cluster.layout().member("etcd1");
-            int peerPort = ClusterSpec.portsForNewMember(cluster.record().ports(), "etcd2")
+            int peerPort = ClusterSpec.portsForNewMember(
+                            cluster.members().record().ports(), "etcd2")
                     .peerPort();
             etcdctl(first, "member", "add", "etcd2", "--learner", "--peer-urls=http://127.0.0.1:" + peerPort);
             ClusterFixture.await(

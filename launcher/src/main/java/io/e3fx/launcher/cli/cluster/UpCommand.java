@@ -10,7 +10,6 @@ import io.e3fx.launcher.cli.command.Interruption;
 import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.command.YesOption;
 import io.e3fx.launcher.cluster.AppCluster;
-import io.e3fx.launcher.cluster.AuthSetup;
 import io.e3fx.launcher.cluster.ClusterMove;
 import io.e3fx.launcher.cluster.ClusterStatus;
 import io.e3fx.launcher.cluster.FreshStart;
@@ -238,7 +237,7 @@ public final class UpCommand extends Subcommand {
         opened.start();
         opened.awaitReady(READY_TIMEOUT);
         if (restoresAuth) {
-            AuthSetup.run(opened);
+            opened.enableAuth();
         }
         if (detach) {
             opened.keepRunning();

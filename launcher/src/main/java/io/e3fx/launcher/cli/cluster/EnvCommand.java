@@ -10,6 +10,7 @@ import io.e3fx.launcher.cli.command.EndpointsOrigin;
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.command.Subcommand;
 import io.e3fx.launcher.cli.eject.Shell;
+import io.e3fx.launcher.cluster.AuthRecord;
 import io.e3fx.launcher.cluster.ClusterAddresses;
 import io.e3fx.launcher.cluster.ClusterSetup;
 import io.e3fx.launcher.cluster.ClusterStatus;

@@ -21,6 +21,9 @@ import javafx.util.Subscription;
 /**
  * Runs a full garbage collection when the app has become idle, so that it returns unused memory, and again if the heap
  * grows while it stays idle. The collection pauses all threads. Confined to the FX thread.
+ *
+ * <p>G1's periodic collection would repeat without need, and ignores typing and tasks. The heap grows again at the
+ * next input, because a tight one would be collected every few actions.
  */
 final class IdleCollector {
 

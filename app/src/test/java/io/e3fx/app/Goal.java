@@ -4,6 +4,10 @@ package io.e3fx.app;
  * The limits that the benchmarks enforce through {@link GoalChecks}. Each is a count, a size, or a ratio to a reference in
  * the same run, so that it does not depend on the machine's speed. A step is the time that {@link MinimalProgram} takes to show the
  * next key.
+ *
+ * <p>We aim for stalls below 100 ms, or 300 ms while loading, which are 25 and 75 steps on two cores of a 2 GHz Xeon.
+ * Where we miss an aim or only just meet it, the limit is 1.3 to 1.6 times the worst result there. Lower it when you
+ * fix the cause. A step varies from 3 to 6 ms between runs, so limits in steps catch only large regressions.
  */
 public enum Goal {
     VALUE_OPENING_STALL(50, "stall while a value of 1 MiB opens, in steps"),

@@ -22,6 +22,11 @@ import javafx.stage.Stage;
 /**
  * The reference for the app's times: a standard tree and text area, which show the next key in each frame. It runs in its
  * own JVM with fixed options, so that neither it nor the app warms up the other.
+ *
+ * <p>No benchmark writes the app's tables in docs/performance.md. For those, a Java agent reads the FX thread's CPU
+ * time before an action and once the window is idle. Selecting is averaged over 25 keys, and typing over five
+ * characters. A comparable program with only standard controls took 94 ms to open a tab, 7 ms to select a key, and 187
+ * MiB.
  */
 final class MinimalProgram extends AnimationTimer {
 

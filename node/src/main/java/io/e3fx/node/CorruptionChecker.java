@@ -29,6 +29,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Compares the hash of this member's v3 keys with its peers' hashes, on a dedicated thread. A peer is skipped if it
  * returns no hash for the requested revision, for whatever reason.
+ *
+ * <p>Unlike etcd's, the initial check runs after the member has caught up, and passes if a majority has its hash. It
+ * delays startup by at most a second, but a later mismatch still ends the member. {@code CompactHashCheck} computes
+ * its hashes when it runs. If no majority agrees, the alarm is for member ID 0.
  */
 final class CorruptionChecker implements AutoCloseable {
     /** How long the initial check may delay a start. */

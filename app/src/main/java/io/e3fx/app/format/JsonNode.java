@@ -23,6 +23,8 @@ import tools.jackson.core.json.JsonFactory;
 /**
  * A JSON value and its place in the text that it was parsed from. Unlike a data model, it keeps duplicate names and the
  * spelling of numbers and strings. Immutable.
+ *
+ * <p>So {@code 1} and {@code 1.0} are different values.
  */
 public final class JsonNode {
 

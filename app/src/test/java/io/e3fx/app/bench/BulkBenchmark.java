@@ -58,6 +58,9 @@ import org.testfx.util.WaitForAsyncUtils;
  * Measures changes of many keys in the app on real etcd; see docs/CONTRIBUTING.md. It checks results, but
  * not times. {@code e3fx.bench.keys} lists the sizes. The pipe needs a built {@code e3fx} script in
  * {@code e3fx.command}.
+ *
+ * <p>Each time includes the preview. The references are {@code etcdctl make-mirror}, and {@code export -} into
+ * {@code import -}. When all processes share two cores, the figures vary by up to 70%.
  */
 @ExtendWith(FxExtension.class)
 @Timeout(value = 1, unit = TimeUnit.HOURS)

@@ -47,6 +47,9 @@ import org.testfx.api.FxRobot;
  *
  * <p>{@code e3fx.bench.scales} lists the sizes to measure, in multiples of 62,000 keys with 2,000 leases. The commands
  * need GNU time, and the path of a built {@code e3fx} script in {@code e3fx.command}.
+ *
+ * <p>The link has a round trip of 150 ms and unlimited bandwidth. The commands' times are relative to
+ * {@code etcdctl get --prefix}, and the app's are in round trips, including its CPU time.
  */
 @ExtendWith(FxExtension.class)
 @EnabledOnOs(OS.LINUX)

@@ -45,7 +45,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** Measures what an idle app and an idle local cluster cost, beside real etcd. */
+/**
+ * Measures what an idle app and an idle local cluster cost, beside real etcd.
+ *
+ * <p>Run it with {@code -Pbench,display} on a Linux display that has a window manager, because the app slows JavaFX's
+ * pulse timer only on GTK. Each method takes up to five minutes. We aim at 2.5 times the CPU time of three etcd
+ * members, 80 MiB of private memory for a member, and 60 kB a minute from a member.
+ */
 @ExtendWith(FxExtension.class)
 class IdleBenchmark {
 

@@ -38,6 +38,9 @@ import org.testfx.api.FxRobot;
 /**
  * Measures the resident memory of this JVM, with the whole app on real etcd. The methods run in the order of their
  * limits, because each leaves compiled code and loaded classes behind.
+ *
+ * <p>It needs Linux. We aim at 320 MiB after 30 untouched minutes, and at peaks of 600 MiB with a million keys and 500
+ * MiB with an undo.
  */
 @ExtendWith(FxExtension.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

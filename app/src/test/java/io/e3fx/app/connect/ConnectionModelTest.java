@@ -40,6 +40,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Uses connections and tabs at random, on three clusters of which two have equal IDs. After each step,
  * {@link ConnectionOracle} checks where writes and passwords have gone, and which tab is selected.
+ *
+ * <p>{@code -De3fx.connections.seed} and {@code -De3fx.connections.seeds} select other seeds. TLS, tunnels and local
+ * clusters are not covered.
+ *
+ * <p>When you add a way to open or change a tab, add a step for it. That changes what every seed does, so check that
+ * the default seeds still fail if {@code RemoteTab} reuses a password for another user, or lifts Read-only while an
+ * edit is pending, and if {@code ClusterIdentity} ignores the stored ID.
  */
 class ConnectionModelTest extends KitWindow {
 

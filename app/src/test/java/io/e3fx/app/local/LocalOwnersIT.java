@@ -45,7 +45,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.testfx.api.FxRobot;
 
-/** Crosses the ways of starting a cluster with its actions. After each step, Home, the tab and {@code ps} must agree. */
+/**
+ * Crosses the ways of starting a cluster with its actions. After each step, Home, the tab and {@code ps} must agree.
+ *
+ * <p>It combines them pairwise; {@code -De3fx.owners.all=true} runs every combination.
+ */
 @ExtendWith(FxExtension.class)
 @Tag("long")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGSTOP to pause a process")

@@ -23,7 +23,11 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs random scripts in bash, with a stand-in for etcdctl that only records, and compares what a paste offers. */
+/**
+ * Runs random scripts in bash, with a stand-in for etcdctl that only records, and compares what a paste offers.
+ *
+ * <p>The properties {@code e3fx.scripts.seed} and {@code e3fx.scripts.seeds} repeat or extend a run.
+ */
 @Needs(BASH)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX bash")
 class PastedPutsBashTest {

@@ -43,6 +43,9 @@ import org.testfx.util.WaitForAsyncUtils;
  * Provides a window for each test, and a robot that looks up nodes only on the FX thread. TestFX's own robot queries
  * node bounds on the test thread. That occasionally corrupts the layout, because nodes compute their bounds lazily
  * (TestFX issue 813).
+ *
+ * <p>Do not call TestFX's {@code waitForFxEvents}, which sleeps; use {@code flush}. Tests use the system's fonts, so
+ * measure a text instead of assuming its size. They are skipped without Pango or a font.
  */
 public final class FxExtension extends ApplicationExtension implements ExecutionCondition {
     /**

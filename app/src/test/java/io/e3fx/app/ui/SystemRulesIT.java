@@ -36,6 +36,9 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 /**
  * Repeats the tests of the keyboard and the mouse under the rules of the two other systems. Each system needs its own
  * JVM, because JavaFX and the app choose their rules once.
+ *
+ * <p>{@code -De3fx.rules.tests=TableWindowTest,Find*} names other window tests, and a star alone selects all. Put a
+ * habit that differs between systems into {@code SystemHabitsTest}.
  */
 @Tag("extended")
 @ExtendWith(FontsCondition.class)

@@ -15,7 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs {@link V2Model} on the test kit. */
+/**
+ * Runs {@link V2Model} on the test kit.
+ *
+ * <p>The properties {@code e3fx.v2.seed} and {@code e3fx.v2.seeds} repeat or extend a run.
+ */
 class V2ModelTest {
     @AutoClose
     private final TestKit kit = new TestKit();

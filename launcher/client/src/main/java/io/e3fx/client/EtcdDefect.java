@@ -4,7 +4,20 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The defects of etcd releases that e3fx works around, each with the first patch release of 3.4, 3.5 and 3.6 without it. */
+/**
+ * The defects of etcd releases that e3fx works around, each with the first patch release of 3.4, 3.5 and 3.6 without
+ * it.
+ *
+ * <p>etcd's changelogs list further defects, which e3fx does not check for:
+ * <ul>
+ * <li>Defragmenting: a crash can leave members at different revisions (fixed in 3.5.6), an error makes the member
+ *     panic (3.4.35, 3.5.17), and a concurrent Raft snapshot can corrupt data (3.4.38, 3.5.23, 3.6.5).
+ * <li>Watching: events can go back in time after a Raft snapshot (3.4.25, 3.5.8), or be lost after a compaction
+ *     (3.4.31, 3.5.13). A watch at the compacted revision misses a delete (3.4.36, 3.5.18), and one on a future
+ *     revision can receive older events (3.4.38, 3.5.22, 3.6.2).
+ * <li>A revoked lease can be renewed (3.4.38, 3.5.23, 3.6.5).
+ * </ul>
+ */
 public enum EtcdDefect {
     /** The member panics if a read-only transaction is cancelled (etcd issue 14110, pull requests 14899 and 14900). */
     READ_ONLY_TXN_PANICS(23, 7, 0),

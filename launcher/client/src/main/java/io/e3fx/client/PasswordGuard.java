@@ -11,6 +11,9 @@ import java.util.function.Supplier;
  * Keeps a connection's password from a cluster with another ID. A client asks for the ID without a login, and has it
  * checked here, before it sends the password. What one protocol reveals about an address also holds for the other. This
  * prevents mistakes, such as a port that is forwarded elsewhere. It does not authenticate the server. Thread-safe.
+ *
+ * <p>An address with another ID gets no token either, because a restored etcd would wait for the token's Raft index
+ * instead of responding.
  */
 public final class PasswordGuard {
 

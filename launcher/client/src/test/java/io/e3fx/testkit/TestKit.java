@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 /**
  * Simulates clusters, a network and a clock in this process, by replacing the client's transport. Use one kit per test,
  * in an {@code @AutoClose} field. TLS, tunnels, HTTP/2 and Raft are not simulated. Thread-safe.
+ *
+ * <p>The order of runnable threads is not controlled, so pin an interleaving with a {@code Hold}. A blocking call on
+ * the test's thread advances the clock as far as it needs. An uncaught exception fails the test.
  */
 public final class TestKit implements AutoCloseable {
 

@@ -17,6 +17,9 @@ import java.util.random.RandomGeneratorFactory;
 /**
  * A closed-loop load generator: each connection sends its next request as soon as the previous one completes. Runs
  * entirely on the calling thread, and is not thread-safe.
+ *
+ * <p>It shares the CPUs with the cluster, so it sends prepared frames and does not parse responses. The app's gRPC
+ * client would take five times as much CPU time per request, which is more than etcd does.
  */
 public final class Generator implements AutoCloseable {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);

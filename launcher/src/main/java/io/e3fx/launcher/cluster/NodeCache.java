@@ -43,6 +43,8 @@ import java.util.stream.Stream;
  *
  * <p>The file name includes a fingerprint of the jars, so that a stale cache is never used. Java 25 itself detects a
  * different runtime, but not a changed jar.
+ *
+ * <p>Profiling must stay enabled at run time, or warm reads are less than half as fast.
  */
 public final class NodeCache {
     /**

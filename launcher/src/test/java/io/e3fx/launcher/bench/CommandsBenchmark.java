@@ -38,6 +38,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Times the commands that a user waits for, and writes the results to docs/performance.md. The property
  * {@code e3fx.command} is the path of a built {@code e3fx} script. The app is timed only if the display meets the requirements of {@link AppScreen}.
+ *
+ * <p>etcd's start depends on its first election and ranges from 0.2 to 2.2 s, so it is measured more often. Before
+ * each reset, a client deletes ten keys of the seed, changes one, and adds ten on a lease.
  */
 @EnabledIfSystemProperty(named = "e3fx.command", matches = ".+")
 class CommandsBenchmark {

@@ -25,6 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Benchmarks three e3fx members and three etcd members alternately, with the settings of {@code e3fx up}. Each test
  * writes its rows of the table in docs/performance.md.
+ *
+ * <p>Except in the "new cluster" row, e3fx is first warmed up with 9 s of each load. Idle figures cover only the
+ * member processes, in the second and third minute after startup.
+ *
+ * <p>No benchmark covers large data. To measure it, load 20,000 values of 100 kB into {@code e3fx up --memory 8g}, in
+ * transactions from three clients. Then time a snapshot, a restart and a wipe, and note each member's resident memory,
+ * its longest GC pause, and any election.
  */
 @Needs(ETCD)
 class TableBenchmark {

@@ -33,6 +33,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs random requests on real etcd, kills it, damages copies of its files, and compares each recovery with the states
  * that etcd has reported. {@code e3fx.recovery.seed} selects the first seed, and {@code e3fx.recovery.seeds} their number.
  * A seed fixes the requests and the damage, but not when etcd commits its database.
+ *
+ * <p>{@code -De3fx.recovery.mutations=40} adds mutated files to each seed.
  */
 @Tag("long")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)

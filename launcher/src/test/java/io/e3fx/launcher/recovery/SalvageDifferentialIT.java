@@ -33,6 +33,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Damages copies of a real member whose WAL no longer has its first segment, and compares each result with etcd's keys,
  * also if it is partial. The seeds are selected as for {@link RecoveryDifferentialIT}.
+ *
+ * <p>For each kind of damage, it counts the results that are exact, that are wrongly called exact, and that have 99%
+ * of the keys. With {@code -De3fx.recovery.restoresAll=true}, etcd restores every result, and otherwise one for each
+ * seed.
  */
 @Tag("long")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)

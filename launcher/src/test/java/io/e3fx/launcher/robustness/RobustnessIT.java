@@ -36,6 +36,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Injects overlapping faults into members under load, checks their availability after each step, and finally checks
  * the recorded requests and responses. The seed determines the {@link Schedule} and the clients' choices, but not the
  * timing. A failed run leaves its history and the members' logs and data on disk.
+ *
+ * <p>The properties {@code e3fx.robustness.seed}, {@code e3fx.robustness.seeds} and {@code e3fx.robustness.rounds}
+ * repeat or extend a run.
  */
 @Tag("long")
 @Timeout(value = 1, unit = TimeUnit.DAYS) // No real limit: the duration is configurable and each wait times out.

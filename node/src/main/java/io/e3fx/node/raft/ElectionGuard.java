@@ -20,6 +20,19 @@ import org.jspecify.annotations.Nullable;
  * <p>An election reaches its server through an adapter, which this class wraps. It uses reflection, because Ratis has
  * no API for that. It need not compare terms: whatever else raises the term first ends the election, under the same
  * lock.
+ *
+ * <p>Since RATIS-1995, {@code LeaderElection.askForVotes} synchronizes on that adapter instead of the server, and
+ * {@code changeToLeader} checks only that the server is a candidate. To reproduce the two races, suspend only member
+ * X's election thread:
+ * <ul>
+ * <li>X wins term 2, and stalls before {@code changeToLeader}. Y wins term 3, and commits a write with Z. Y pauses, Z
+ *     restarts, and X begins a pre-vote. The old thread resumes, and X leads term 3 too.
+ * <li>X begins term 2, and stalls before it persists that. Another thread grants and stores a vote in term 3. The old
+ *     thread then stores term 2, so X can vote in term 3 again after a restart.
+ * </ul>
+ *
+ * <p>Vote requests and the directory's fsync run without the lock. Ratis waits for an election's thread only after it
+ * has released the lock, so the two cannot deadlock.
  */
 final class ElectionGuard implements InvocationHandler {
     /**

@@ -30,6 +30,9 @@ import org.slf4j.LoggerFactory;
  * etcd's own files in a data directory. A member bootstraps from them if they are exactly as {@code snapshot restore}
  * wrote them. It only ever reads them.
  *
+ * <p>The folder that marks these files as outdated also holds the member's log. etcd exits if it finds that folder. A
+ * member rejects any other directory of etcd, and leaves it unchanged.
+ *
  * @param dataDir as the user gave it
  * @param wal the value of {@code --wal-dir}, or its default
  */

@@ -6,6 +6,9 @@ package io.e3fx.node.v2;
  *
  * <p>The constants were measured on a 64-bit JVM with compressed references and rounded up. They determine which writes
  * exceed the size limit, so changing them changes the replicated state (docs/contributing/decisions.md).
+ *
+ * <p>To measure them again, fill a heap with 200,000 objects of each kind. Java 25 was used; on Java 28, a key takes
+ * less.
  */
 final class KeyFootprint {
     /** Bytes per node, including its map entry but not its name and value. */

@@ -11,6 +11,9 @@ import java.util.regex.Pattern;
  * A literal query that matches JSON in any layout. A query may start inside a string, so only the value can tell which
  * whitespace is data: the pattern finds candidates, and {@link #accepts} decides. Immutable.
  *
+ * <p>A query that is a single punctuation mark, or has too many gaps, is matched literally. A regular expression never
+ * ignores spacing.
+ *
  * @param pattern has a group for each place where whitespace may differ
  * @param gaps the whitespace that was typed for each group
  */

@@ -21,7 +21,11 @@ import javafx.event.Event;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Edits three keys at random in the window, and compares the editor and the cluster with a {@link TextModel}. */
+/**
+ * Edits three keys at random in the window, and compares the editor and the cluster with a {@link TextModel}.
+ *
+ * <p>{@code -De3fx.editor.seeds} sets the number of seeds.
+ */
 class EditorModelTest extends EditorWindow {
 
     private static final int ROUNDS = 40;

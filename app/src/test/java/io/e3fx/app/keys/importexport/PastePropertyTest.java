@@ -20,7 +20,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares what a paste selects with the import of the same text as a file. */
+/**
+ * Compares what a paste selects with the import of the same text as a file.
+ *
+ * <p>The properties {@code e3fx.texts.seed} and {@code e3fx.texts.seeds} repeat or extend a run.
+ */
 class PastePropertyTest {
 
     private final ImportReader reader = ImportReaderTest.reader('/');

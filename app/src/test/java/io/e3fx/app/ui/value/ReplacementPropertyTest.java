@@ -26,7 +26,11 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** For any replacement in JSON, YAML or XML, a value without a doubt reads back as the literal replacement. */
+/**
+ * For any replacement in JSON, YAML or XML, a value without a doubt reads back as the literal replacement.
+ *
+ * <p>The properties {@code e3fx.replace.seed} and {@code e3fx.replace.cases} repeat or extend a run.
+ */
 class ReplacementPropertyTest {
     private static final long SEED = Long.getLong("e3fx.replace.seed", 1);
     private static final int CASES = Integer.getInteger("e3fx.replace.cases", 600);

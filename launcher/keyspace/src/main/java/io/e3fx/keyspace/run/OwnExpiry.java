@@ -7,6 +7,8 @@ import java.util.OptionalLong;
 /**
  * The rule for a v3 key that is missing when its change is undone. That is a conflict, unless the change itself attached
  * an existing key to a lease that is now gone. Undo then creates the key again.
+ *
+ * <p>etcd does not record why a key was deleted, so this also restores a key that another client had deleted.
  */
 public final class OwnExpiry {
     private OwnExpiry() {}

@@ -31,6 +31,9 @@ import java.util.stream.Stream;
  * The write-ahead log of one change to many v3 keys. It has all steps with their old values, then each transaction before
  * it is sent, and its outcome afterwards. Keys and values stay on disk. The states are also in memory, so an undo works
  * on a full disk. Only {@link #summary} and {@link #abandon} never block. Thread-safe, but one pass runs at a time.
+ *
+ * <p>A log takes the size of the old and new values, plus two copies of each key and about 60 bytes. A move stores
+ * each value twice.
  */
 public final class RunLog {
     /** The size limit of one log, and of the finished logs of a tab together. It is twice etcd's suggested largest quota. */

@@ -27,7 +27,13 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the keys of an earlier change in a v3 cluster's history, and checks that they are the change's. Single use. */
+/**
+ * Finds the keys of an earlier change in a v3 cluster's history, and checks that they are the change's. Single use.
+ *
+ * <p>The log has no values, so in a cluster that was restored from a backup, another client's put of the same key at
+ * the same revision looks like the change's. Keys that the log does not list are not found if another client has made
+ * similar changes in their directory at the same time.
+ */
 final class ChangedKeys {
     /** The size of the largest directory that is searched for keys which a change does not list. It is held in memory. */
     static final int MAX_SEARCHED_KEYS = 100_000;

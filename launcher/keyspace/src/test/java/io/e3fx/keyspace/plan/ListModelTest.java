@@ -35,7 +35,11 @@ import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** After a random edit of an exported file, each imported list is the file's, or has not been written. */
+/**
+ * After a random edit of an exported file, each imported list is the file's, or has not been written.
+ *
+ * <p>The properties {@code e3fx.lists.seed} and {@code e3fx.lists.seeds} repeat or extend a run.
+ */
 class ListModelTest {
     private static final long FIRST_SEED = Long.getLong("e3fx.lists.seed", 1);
     private static final int SEEDS = Integer.getInteger("e3fx.lists.seeds", 60);

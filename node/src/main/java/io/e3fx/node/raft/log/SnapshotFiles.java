@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * This member's snapshot files, named {@code TERM-INDEX.snap} in hex. A snapshot is moved into place only when it is
  * complete and synced. Thread-safe.
+ *
+ * <p>To install a snapshot, Ratis calls {@code pause()}, swaps the directory with two renames, calls
+ * {@code getLatestSnapshot()}, and deletes the log. The fsyncs and the repairs at startup depend on that order.
  */
 public final class SnapshotFiles implements StateMachineStorage {
     private static final String UNFINISHED = ".tmp";

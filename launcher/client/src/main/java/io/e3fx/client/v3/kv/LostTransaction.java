@@ -21,6 +21,9 @@ import java.util.Optional;
 /**
  * Settles a transaction long after its response was lost. The history decides if it still exists. Otherwise the current
  * keys do: the transaction was atomic, so what one key proves holds for all. Used once, by one thread.
+ *
+ * <p>Without the history, a transaction of deletes counts as applied if all its keys are gone, even if another client
+ * has deleted them. If other clients have rewritten all its keys, its outcome stays unknown.
  */
 final class LostTransaction {
     /** How many revisions are searched one by one, which is necessary if the transaction only creates keys. */

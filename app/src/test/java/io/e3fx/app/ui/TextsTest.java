@@ -115,7 +115,10 @@ class TextsTest {
         });
     }
 
-    /** Undo is 撤销, revoke 吊销, stopped 已停止, down 宕机, quorum 法定人数, lag 落后, and watcher 监听者. */
+    /**
+     * Undo is 撤销, stopped 已停止, down 宕机, quorum 法定人数, lag 落后, and watcher 监听者. Revoke is 回收 for a lease, 收回 for a
+     * permission, and 吊销 only for a host key.
+     */
     @ParameterizedTest
     @FieldSource("BUNDLES")
     void chineseHasOneTermPerConcept(String bundle) throws IOException {
@@ -124,9 +127,9 @@ class TextsTest {
         assertThat(chinese.stringPropertyNames()).allSatisfy(name -> {
             String text = english.getProperty(name).toLowerCase(Locale.ROOT);
             String translated = chinese.getProperty(name);
-            assertThat(translated).doesNotContain("法定多数", "仲裁", "滞后", "监听方", "监听器");
-            if (text.contains("revok")) {
-                assertThat(translated).contains("吊销");
+            assertThat(translated).doesNotContain("法定多数", "仲裁", "滞后", "监听方", "监听器", "公布", "精简");
+            if (text.contains("revok") && !name.startsWith("ssh.")) {
+                assertThat(translated).containsAnyOf("回收", "收回").doesNotContain("吊销");
             }
             if (translated.contains("撤销")) {
                 assertThat(text).containsAnyOf("undo", "undid");

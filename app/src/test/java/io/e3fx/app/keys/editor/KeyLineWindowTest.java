@@ -25,7 +25,7 @@ class KeyLineWindowTest extends EditorWindow {
 
         driver.expect("the check", () -> driver.shows("Valid"));
         assertThat(driver.texts())
-                .contains("JSON", "Formatted", "13 bytes, 1 line", "Modified 3", "Created 2", "No expiry", "History…");
+                .contains("JSON", "Formatted", "13 bytes, 1 line", "Modified at rev 3", "No expiry", "History…");
         assertThat(driver.count(".problem-bar") + driver.count(".details")).isZero();
     }
 
@@ -39,7 +39,8 @@ class KeyLineWindowTest extends EditorWindow {
         cluster.put("/shop/orders", "{\"host\":\"db\"}", cluster.grantLease(Duration.ofHours(1)));
         connect();
         driver.reveal("/shop/orders");
-        driver.expect("the whole line", () -> driver.shows("Created 2"));
+        driver.expect("the whole line", () -> driver.shows("Created at rev 2"));
+        assertThat(driver.texts()).contains("13 bytes, 1 line", "Modified at rev 2");
 
         Bounds value = FxExtension.onFx(node("#value")::getLayoutBounds);
         assertThat(value.getWidth()).isGreaterThanOrEqualTo(880);

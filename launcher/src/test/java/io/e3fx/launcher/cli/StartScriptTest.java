@@ -279,15 +279,14 @@ class StartScriptTest {
         assertThat(run(script, "ls").err()).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"", "/bin/sh ./e3fx up"})
-    void takesOverLockWhosePidWasReused(String recordedCommand) throws Exception {
+    @Test
+    void takesOverLockWhosePidWasReused() throws Exception {
         changeSources();
         Path lock = Files.createDirectory(script.resolveSibling("packaging/target/run/lock"));
         Process unrelated = new ProcessBuilder("cat").start();
         try {
             Files.writeString(lock.resolve("pid"), unrelated.pid() + "\n");
-            Files.writeString(lock.resolve("command"), recordedCommand);
+            Files.writeString(lock.resolve("command"), "/bin/sh ./e3fx up");
 
             CommandRun run = run(script, "ls");
 

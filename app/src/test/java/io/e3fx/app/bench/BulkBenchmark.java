@@ -179,11 +179,13 @@ class BulkBenchmark {
     private static void copy(FarEtcd source, ProcessDriver driver) throws Exception {
         try (Plan plan = planner(driver).plan(source.keys(), new Transfer(Plan.Kind.IMPORT, List.of(ROUTE)))) {
             TaskLabel label = new TaskLabel(TaskLabel.Activity.COPY, "/a");
-            Job job = new PlanRun(
-                    TreePlanner.destination(keys(driver).asOneEntry(label).withRetries(() -> false)),
-                    plan,
-                    LIMITS,
-                    InstantSource.system());
+            JournaledKeys entry = keys(driver).asOneEntry(label);
+            Job job = monitor -> new PlanRun(
+                            TreePlanner.destination(entry.withRetries(() -> false)),
+                            plan,
+                            LIMITS,
+                            InstantSource.system())
+                    .run(monitor);
             finish(
                     () -> FxExtension.onFx(() -> driver.workspace()
                             .cluster()

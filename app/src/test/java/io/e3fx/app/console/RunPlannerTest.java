@@ -14,6 +14,7 @@ import io.e3fx.client.PasswordGuard;
 import io.e3fx.client.members.ObservedCluster;
 import io.e3fx.keyspace.request.ApiRequest;
 import io.e3fx.keyspace.run.LogFile;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.keyspace.undo.JournalHolder;
 import io.e3fx.keyspace.undo.JournalLimits;
@@ -55,12 +56,13 @@ class RunPlannerTest {
             session.commandCalls(),
             new KubernetesGuard(Optional.empty(), () -> {}),
             new JournaledKeys(
-                    session.keys(),
-                    new JournalHolder(limits, LogFile::temporary, () -> {}),
-                    limits,
-                    kit.clock(),
-                    _ -> {},
-                    new OwnWrites()));
+                            session.keys(),
+                            new JournalHolder(limits, LogFile::temporary, () -> {}),
+                            limits,
+                            kit.clock(),
+                            _ -> {},
+                            new OwnWrites())
+                    .forChange(ChangeId.random()));
     private final RunPlanner planner =
             new RunPlanner(Texts.load(), sender, () -> new TabAddresses(cluster.endpoints()));
 

@@ -33,6 +33,7 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.undo.JournalDriver;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -346,9 +347,7 @@ class Pictures {
     }
 
     private void conflictOfUndo() throws Exception {
-        assertThat(driver.workspace()
-                        .cluster()
-                        .access()
+        assertThat(JournalDriver.asNewChange(driver.workspace().cluster().access())
                         .create(TreePath.of("/leases/sessions/7c21").key(), Bytes.of("{\"user\": \"ben\"}"), Ttl.NONE))
                 .isInstanceOf(WriteOutcome.Applied.class);
         put("/leases/sessions/7c21", "{\"by\": \"someone else\"}\n");
@@ -514,7 +513,9 @@ class Pictures {
     }
 
     private void write(Write write) {
-        assertThat(driver.workspace().cluster().access().write(write)).isInstanceOf(WriteOutcome.Applied.class);
+        assertThat(JournalDriver.asNewChange(driver.workspace().cluster().access())
+                        .write(write))
+                .isInstanceOf(WriteOutcome.Applied.class);
     }
 
     private String value() {

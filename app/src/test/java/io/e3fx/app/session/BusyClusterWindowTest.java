@@ -11,6 +11,7 @@ import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.Event;
+import io.e3fx.keyspace.undo.JournalDriver;
 import io.e3fx.messages.RangeRequest;
 import io.e3fx.messages.WatchRequest;
 import io.e3fx.testkit.SentRequest;
@@ -154,7 +155,9 @@ class BusyClusterWindowTest extends KitWindow {
         driver.expect("the status", () -> driver.shows(NARROWED));
         put("/registry/pods/a", "k8s\0\n\t\n\u0002v1\u0012\u0003Pod");
         WriteOutcome outcome = kit.clock()
-                .call(() -> driver.workspace().cluster().access().write(Write.delete(Key.of("/registry/pods/a"))));
+                .call(() -> JournalDriver.asNewChange(
+                                driver.workspace().cluster().access())
+                        .write(Write.delete(Key.of("/registry/pods/a"))));
         assertThat(outcome).isInstanceOf(WriteOutcome.Rejected.class);
         assertThat(cluster.entry("/registry/pods/a")).isPresent();
     }

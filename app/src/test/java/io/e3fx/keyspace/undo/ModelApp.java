@@ -6,6 +6,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.keyspace.run.Evidence;
 import io.e3fx.keyspace.run.JournalFolder;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.TaskLabel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +28,7 @@ final class ModelApp implements AutoCloseable {
         JournalLimits limits = JournalLimits.defaults();
         holder = new JournalHolder(limits, new JournalFolder(folder).of(() -> "model", "link"), () -> {});
         keys = new JournaledKeys(link.keys(), holder, limits, Scheduler.SYSTEM, _ -> {}, new OwnWrites())
+                .forChange(ChangeId.random())
                 .withRetries(link::isDown);
         holder.recover(_ -> false, (_, failure) -> {
             throw new UncheckedIOException(failure);

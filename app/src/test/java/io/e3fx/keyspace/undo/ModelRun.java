@@ -15,6 +15,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OnExisting;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.run.LogFile;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.task.TaskLabel;
@@ -115,7 +116,8 @@ final class ModelRun {
     }
 
     private static JournaledKeys journaled(KeyspaceSession of, JournalHolder journalHolder) {
-        return new JournaledKeys(of.keys(), journalHolder, JournalLimits.defaults(), CLOCK, _ -> {}, new OwnWrites());
+        return new JournaledKeys(of.keys(), journalHolder, JournalLimits.defaults(), CLOCK, _ -> {}, new OwnWrites())
+                .forChange(ChangeId.random());
     }
 
     /** The operations so far, with their faults and reports. */

@@ -37,6 +37,7 @@ import io.e3fx.keyspace.plan.Plan.Kind;
 import io.e3fx.keyspace.plan.PlanRun;
 import io.e3fx.keyspace.request.ApiRequest;
 import io.e3fx.keyspace.run.LogFile;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -410,12 +411,13 @@ abstract class V3WritesScenarios {
     void cannotUndoRawDeleteRequestThatExceedsJournalLimit() throws Exception {
         JournalLimits limits = new JournalLimits(10, 1000, new ReadBounds(2, 1000));
         keys = new JournaledKeys(
-                session.keys(),
-                new JournalHolder(limits, LogFile::temporary, () -> {}),
-                limits,
-                clock,
-                _ -> {},
-                new OwnWrites());
+                        session.keys(),
+                        new JournalHolder(limits, LogFile::temporary, () -> {}),
+                        limits,
+                        clock,
+                        _ -> {},
+                        new OwnWrites())
+                .forChange(ChangeId.random());
         putLeased("/d/1", "/d/2", "/d/3");
 
         send("deleterange", "{'key':'L2Qv','range_end':'L2Qw'}");
@@ -453,12 +455,13 @@ abstract class V3WritesScenarios {
     JournaledKeys journaled(Session of) {
         JournalLimits limits = JournalLimits.defaults();
         return new JournaledKeys(
-                of.keys(),
-                new JournalHolder(limits, LogFile::temporary, () -> {}),
-                limits,
-                clock,
-                _ -> {},
-                new OwnWrites());
+                        of.keys(),
+                        new JournalHolder(limits, LogFile::temporary, () -> {}),
+                        limits,
+                        clock,
+                        _ -> {},
+                        new OwnWrites())
+                .forChange(ChangeId.random());
     }
 
     static void assertAllDone(TaskReport report, int count) {

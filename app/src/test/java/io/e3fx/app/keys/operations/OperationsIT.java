@@ -36,6 +36,7 @@ import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.Plan.Kind;
 import io.e3fx.keyspace.plan.PlanRun;
 import io.e3fx.keyspace.run.LogFile;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -188,7 +189,8 @@ abstract class OperationsIT {
         Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
         UndoViewModel changes = new UndoViewModel(
                 keys, LogFile::temporary, new TasksViewModel(background, Optional::empty), background, clock, _ -> {});
-        KeyAccess task = changes.keys().asOneEntry(new TaskLabel(TaskLabel.Activity.DELETE, "/a"));
+        KeyAccess task =
+                changes.keys().forChange(ChangeId.random()).asOneEntry(new TaskLabel(TaskLabel.Activity.DELETE, "/a"));
         Plan plan = previewDelete("/a").planWithout(new BitSet());
         TaskReport report =
                 new PlanRun(TreePlanner.destination(task), plan, LIMITS, clock).run(new Watcher(_ -> false));
@@ -321,7 +323,8 @@ abstract class OperationsIT {
         Background background = new Background(Runnable::run, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
         UndoViewModel changes = new UndoViewModel(
                 keys, LogFile::temporary, new TasksViewModel(background, Optional::empty), background, clock, _ -> {});
-        KeyAccess together = changes.keys().asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
+        KeyAccess together =
+                changes.keys().forChange(ChangeId.random()).asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
         assertThat(new PlanRun(
                                 TreePlanner.destination(together),
                                 plan(Kind.MOVE).with(OnExisting.SKIP),
@@ -373,7 +376,9 @@ abstract class OperationsIT {
         Map<String, String> before = values("/a", "/b");
         Undone undone = new Undone();
         for (Function<KeyAccess, Job> operation : operations) {
-            KeyAccess together = changes.keys().asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
+            KeyAccess together = changes.keys()
+                    .forChange(ChangeId.random())
+                    .asOneEntry(new TaskLabel(TaskLabel.Activity.MOVE, "/a"));
             undone.reports.add(operation.apply(together).run(new Watcher(_ -> false)));
             Map<String, String> after = values("/a", "/b");
             assertThat(after).isNotEqualTo(before);

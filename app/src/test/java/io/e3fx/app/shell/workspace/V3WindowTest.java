@@ -23,6 +23,7 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.undo.JournalDriver;
 import io.e3fx.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -251,7 +252,8 @@ class V3WindowTest extends KitWindow {
                 () -> events().equals(
                                 List.of("DELETED /app/greeting", "CREATED /app/in/new", "CHANGED /app/greeting")));
         assertThat(driver.shows("This window")).isFalse();
-        driver.workspace().cluster().access().create(Key.of("/app/mine"), Bytes.of("1"), Ttl.NONE);
+        JournalDriver.asNewChange(driver.workspace().cluster().access())
+                .create(Key.of("/app/mine"), Bytes.of("1"), Ttl.NONE);
         driver.expect("this window's write", () -> driver.shows("This window"));
 
         assertThat(driver.hasFocus("#events-table")).isTrue();
@@ -407,7 +409,7 @@ class V3WindowTest extends KitWindow {
     void detectingKubernetesDataBlocksKeyWritesButNotMaintenance() throws Exception {
         put("/registry/services/web", "not Kubernetes");
         connect();
-        KeyAccess keys = driver.workspace().cluster().access();
+        KeyAccess keys = JournalDriver.asNewChange(driver.workspace().cluster().access());
         Write write = Write.put(Key.of("/x"), Bytes.of("1"), Ttl.NONE);
         assertThat(keys.write(write)).isInstanceOf(WriteOutcome.Applied.class);
 

@@ -100,7 +100,16 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
 
     private JournaledKeys(
             JournaledKeys base, KeyAccess keys, Optional<Target> target, Optional<WrittenKeys.Collector> written) {
-        this.change = base.change.or(ChangeId::current);
+        this(base, keys, target, written, base.change.or(ChangeId::current));
+    }
+
+    private JournaledKeys(
+            JournaledKeys base,
+            KeyAccess keys,
+            Optional<Target> target,
+            Optional<WrittenKeys.Collector> written,
+            Optional<ChangeId> change) {
+        this.change = change;
         this.written = written;
         this.keys = keys;
         this.journalHolder = base.journalHolder;
@@ -147,6 +156,11 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
         return new JournaledKeys(this, new UnguardedDeletes(keys), target, written);
     }
 
+    /** Returns a view of these keys whose writes belong to this change, also outside its {@link ChangeId#call}. */
+    public JournaledKeys forChange(ChangeId id) {
+        return new JournaledKeys(this, keys, target, written, Optional.of(id));
+    }
+
     /** Returns a view of these keys that records all its writes as one journal entry. */
     public JournaledKeys asOneEntry(TaskLabel label) {
         return new JournaledKeys(
@@ -181,9 +195,10 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
         wrote(List.of(KeyWrite.of(event)));
     }
 
-    /** A write that no gate has announced, as in a benchmark, is a change of its own. */
+    /** Call it before sending, so that nothing is written that the journal and the log could not match up. */
     private ChangeId change() {
-        return change.or(ChangeId::current).orElseGet(ChangeId::random);
+        return change.or(ChangeId::current)
+                .orElseThrow(() -> new IllegalStateException("a write outside a change; see ChangeId.call"));
     }
 
     /**
@@ -274,7 +289,9 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
         if (writes.isEmpty()) {
             return send.call();
         }
-        Reply<A> reply = sendWrite(writes.getFirst().type(), writes.getFirst().key(), send);
+        ChangeId id = change();
+        Reply<A> reply =
+                sendWrite(id, writes.getFirst().type(), writes.getFirst().key(), send);
         GatewayCall.writtenAt(reply.value()).ifPresent(revision -> {
             ownWrites.recordRevision(revision, TaskLabel.Activity.REQUEST);
             Changes changed =
@@ -283,7 +300,7 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
             if (changed instanceof Changes.Complete(var events)) {
                 events.forEach(this::wrote);
             }
-            recordRequest(changes(changed, revision));
+            recordRequest(id, changes(changed, revision));
         });
         return reply;
     }
@@ -291,40 +308,45 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
     /** Sends a v2 write and records its change. These keys must be v2 keys. A recursive delete cannot be undone. */
     public RawReply run(ApiRequest.V2Write write, Retries.Call<RawReply> send)
             throws EtcdException, InterruptedException {
-        RawReply reply = sendWrite(write.type(), RawWrites.key(write), send);
-        RawWrites.event(reply).ifPresent(this::recordV2);
+        ChangeId id = change();
+        RawReply reply = sendWrite(id, write.type(), RawWrites.key(write), send);
+        RawWrites.event(reply).ifPresent(event -> recordV2(id, event));
         return reply;
     }
 
     /** Sends a raw write. If its outcome is unknown, records that under the first key that it names. */
-    private <T> T sendWrite(EventType type, Key first, Retries.Call<T> send)
+    private <T> T sendWrite(ChangeId id, EventType type, Key first, Retries.Call<T> send)
             throws EtcdException, InterruptedException {
         try {
             return send.call();
         } catch (EtcdException | InterruptedException failure) {
             if (!(failure instanceof EtcdException known) || known.is(EtcdException.Reason.OUTCOME_UNKNOWN)) {
-                recordRequest(List.of(Change.unknown(type, first, clock.instant())));
+                recordRequest(id, List.of(Change.unknown(type, first, clock.instant())));
             }
             throw failure;
         }
     }
 
-    private void recordV2(WriteEvent event) {
+    private void recordV2(ChangeId id, WriteEvent event) {
         wrote(event);
         ownWrites.record(event, TaskLabel.Activity.REQUEST);
         // Always report the event, because it may be a TTL refresh, which watches miss. Reporting an event twice is
         // harmless.
         onUnwatchedWrite.accept(event);
         Change change = Change.of(event, clock.instant());
-        recordRequest(List.of(
-                change.kind() == Change.Kind.DIRECTORY_DELETED ? change.withRejection(UndoRejection.UNREAD) : change));
+        recordRequest(
+                id,
+                List.of(
+                        change.kind() == Change.Kind.DIRECTORY_DELETED
+                                ? change.withRejection(UndoRejection.UNREAD)
+                                : change));
     }
 
     /**
      * Records the changes of a raw request. If they include a put, the request may have moved a value from one key to
      * another. They are then recorded as one group, which is undone atomically.
      */
-    private void recordRequest(List<Change> changes) {
+    private void recordRequest(ChangeId id, List<Change> changes) {
         if (changes.isEmpty()) {
             return;
         }
@@ -332,6 +354,7 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
                 && changes.stream().anyMatch(change -> change.after().isPresent());
         String subject = display(changes.getFirst().key()) + (changes.size() > 1 ? ", \u2026" : "");
         record(
+                id,
                 target.map(Target::number).orElseGet(journalHolder::nextNumber),
                 new TaskLabel(TaskLabel.Activity.REQUEST, subject),
                 items(changes, isAtomic ? journalHolder.reserveGroups(1) : Item.NO_GROUP));
@@ -348,9 +371,9 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
         };
     }
 
-    private void record(long number, TaskLabel label, List<Item> items) {
+    private void record(ChangeId id, long number, TaskLabel label, List<Item> items) {
         if (!items.isEmpty()) {
-            journalHolder.update(journal -> journal.record(number, change(), label, items));
+            journalHolder.update(journal -> journal.record(number, id, label, items));
         }
     }
 
@@ -362,6 +385,7 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
 
     /** Journals the outcomes of one mutation, and passes them on. */
     private final class Recorder implements Mutation.Listener {
+        private final ChangeId id = change();
         private final Target entry;
         private final Mutation mutation;
         private final Mutation.Listener next;
@@ -398,7 +422,7 @@ public final class JournaledKeys extends ForwardingReads implements RunContext.J
                             isUngrouped ? Item.NO_GROUP : firstGroup + step.groupIndex()));
                 }
             }
-            record(entry.number(), entry.label(), items);
+            record(id, entry.number(), entry.label(), items);
             next.completed(steps);
         }
 

@@ -9,6 +9,7 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.run.LogFile;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.ReadProgress;
@@ -100,6 +101,7 @@ class FarPlansTest {
         JournalHolder journal = new JournalHolder(JournalLimits.defaults(), LogFile::temporary, () -> {});
         JournaledKeys journaled = new JournaledKeys(
                         keys, journal, JournalLimits.defaults(), kit.clock(), _ -> {}, new OwnWrites())
+                .forChange(ChangeId.random())
                 .asOneEntry(new TaskLabel(TaskLabel.Activity.DELETE, "/s"));
 
         assertThat(within(15, () -> count(journaled, deletes))).isEqualTo(new DeleteCount.Exact(KEYS, 0, true));

@@ -530,7 +530,8 @@ class LoggedRunTest {
     }
 
     private JournaledKeys journaled(KitKeys cluster) {
-        return new JournaledKeys(cluster, journal, JournalLimits.defaults(), kit.clock(), _ -> {}, ownWrites);
+        return new JournaledKeys(cluster, journal, JournalLimits.defaults(), kit.clock(), _ -> {}, ownWrites)
+                .forChange(ChangeId.random());
     }
 
     private TaskReport undo() {

@@ -1,6 +1,7 @@
 package io.e3fx.keyspace.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.ApiVersion;
@@ -32,6 +33,7 @@ import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.PlanRun;
 import io.e3fx.keyspace.request.ApiRequest;
 import io.e3fx.keyspace.run.LogFile;
+import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskFailure;
@@ -72,7 +74,22 @@ class JournaledKeysTest {
     private final JournalHolder journalHolder = new JournalHolder(LIMITS, LogFile::temporary, () -> {});
     private final OwnWrites own = new OwnWrites(3);
     private final VirtualScheduler clock = kit.clock();
-    private final JournaledKeys keys = new JournaledKeys(cluster, journalHolder, LIMITS, clock, silentEvents::add, own);
+    private final JournaledKeys keys = new JournaledKeys(cluster, journalHolder, LIMITS, clock, silentEvents::add, own)
+            .forChange(ChangeId.random());
+
+    @Test
+    void rejectsWriteOutsideAChangeBeforeSendingIt() throws Exception {
+        JournaledKeys unbound = new JournaledKeys(cluster, journalHolder, LIMITS, clock, silentEvents::add, own);
+
+        assertThatIllegalStateException().isThrownBy(() -> unbound.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE));
+        assertThat(cluster.value("/k")).isEmpty();
+
+        ChangeId id = ChangeId.random();
+        id.call(() -> unbound.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE));
+        assertThat(journalHolder.journal().entries())
+                .extracting(JournalEntry::change)
+                .containsExactly(id);
+    }
 
     @ParameterizedTest
     @EnumSource

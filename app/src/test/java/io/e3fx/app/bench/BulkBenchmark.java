@@ -190,7 +190,7 @@ class BulkBenchmark {
                     () -> FxExtension.onFx(() -> driver.workspace()
                             .cluster()
                             .tasks()
-                            .start(label, job, report -> ChangeResult.of(report, WrittenKeys.NONE), _ -> {})),
+                            .start(label, job, report -> ChangeResult.of(label, report, WrittenKeys.NONE), _ -> {})),
                     driver);
         }
     }

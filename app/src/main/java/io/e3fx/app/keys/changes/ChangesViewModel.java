@@ -10,11 +10,10 @@ import io.e3fx.app.session.changes.ChangeLogs;
 import io.e3fx.app.session.changes.ChangeRecord;
 import io.e3fx.app.session.changes.ChangeResult;
 import io.e3fx.app.session.changes.OpenChange;
+import io.e3fx.app.session.changes.TaskOutcome;
 import io.e3fx.app.session.connection.Ownership;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.Key;
-import io.e3fx.keyspace.run.Pass;
-import io.e3fx.keyspace.run.RunSummary;
 import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
@@ -125,17 +124,9 @@ final class ChangesViewModel {
 
     private ChangeRecord unrecorded(LoggedEntry entry) {
         TaskLabel label = entry.label();
-        ChangeResult result = ChangeResult.of(firstOutcome(entry.summary()));
+        ChangeResult result = ChangeResult.of(TaskOutcome.of(entry.summary()));
         return begun(entry.change(), entry.at(), ChangeKind.of(label.activity()), label.subject())
                 .completed(result, Optional.empty(), page.session().access().separator());
-    }
-
-    /** A summary reports only its latest pass, which may be an undo. */
-    private static ChangeResult.Outcome firstOutcome(RunSummary summary) {
-        if (summary.pass() == Pass.APPLY) {
-            return ChangeResult.outcome(summary.report());
-        }
-        return summary.isAllChanged() ? ChangeResult.Outcome.APPLIED : ChangeResult.Outcome.PARTIAL;
     }
 
     private ChangeRow row(ChangeRecord change) {
@@ -166,7 +157,8 @@ final class ChangesViewModel {
             return texts.kept(change.left().keptCount());
         }
         Optional<TaskReport> report = report(change.id());
-        ChangeResult.Outcome outcome = report.map(ChangeResult::outcome).orElse(change.outcome());
+        ChangeResult.Outcome outcome =
+                report.map(found -> TaskOutcome.of(change.kind(), found)).orElse(change.outcome());
         // The report of a continued task has only its last pass.
         boolean isComplete =
                 report.filter(found -> found.end() == TaskReport.End.COMPLETE).isPresent();

@@ -99,12 +99,7 @@ public final class TasksViewModel implements AutoCloseable {
         };
         background.change(
                 id,
-                new ChangeIntent<TaskReport>(
-                        ChangeKind.of(label.activity()),
-                        label.subject(),
-                        report -> result.apply(report)
-                                .labeled(label)
-                                .endedAs(report.end(), ChangeKind.of(label.activity()))),
+                new ChangeIntent<>(ChangeKind.of(label.activity()), label.subject(), result),
                 () -> job.run(watcher),
                 finish,
                 _ -> finish.accept(TaskReport.UNKNOWN));

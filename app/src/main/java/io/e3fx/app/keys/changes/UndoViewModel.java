@@ -253,7 +253,7 @@ public final class UndoViewModel implements AutoCloseable {
                 entry,
                 label,
                 monitor -> work.apply(tracked.withRetries(monitor::isCancelled)).run(monitor),
-                report -> ChangeResult.of(totals(report, continued), tracked.written()),
+                report -> ChangeResult.of(label, totals(report, continued), tracked.written()),
                 report -> {
                     isRunning = false;
                     whenDone.accept(report);
@@ -284,7 +284,7 @@ public final class UndoViewModel implements AutoCloseable {
         }
         TaskLabel label = entry.label();
         OpenChange change = background.gate().log(entry.change(), ChangeKind.of(label.activity()), label.subject());
-        background.execute(() -> change.accept(settled(entry, run.report()).labeled(label)));
+        background.execute(() -> change.accept(settled(entry, run.report())));
     }
 
     private static ChangeResult settled(LoggedEntry entry, TaskReport report) {
@@ -293,9 +293,9 @@ public final class UndoViewModel implements AutoCloseable {
             entry.log().collectDone(written);
         } catch (UncheckedIOException _) {
             // The tab was closed meanwhile.
-            return ChangeResult.of(ChangeResult.Outcome.UNKNOWN);
+            return ChangeResult.of(ChangeResult.Outcome.UNKNOWN).labeled(entry.label());
         }
-        return ChangeResult.of(report, written.collected());
+        return ChangeResult.of(entry.label(), report, written.collected());
     }
 
     /** Leaves an interrupted run as it is. It can be continued or undone until the tab is closed. */

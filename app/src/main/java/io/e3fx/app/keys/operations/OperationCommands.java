@@ -244,7 +244,7 @@ public final class OperationCommands implements TreeDrops {
         boolean isStarted = tasks.start(
                 label,
                 monitor -> work.apply(keys.withRetries(monitor::isCancelled)).run(monitor),
-                report -> ChangeResult.of(report, keys.written()),
+                report -> ChangeResult.of(label, report, keys.written()),
                 report -> {
                     if (label.activity() == Activity.MOVE) {
                         changes.setMoving(false);

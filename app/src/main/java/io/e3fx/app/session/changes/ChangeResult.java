@@ -64,7 +64,7 @@ public record ChangeResult(
         };
     }
 
-    public static ChangeResult of(TaskReport report, WrittenKeys keys) {
+    public static ChangeResult of(TaskLabel label, TaskReport report, WrittenKeys keys) {
         int keyCount = report.applied().counts().entrySet().stream()
                 // A replaced key is counted as moved too, and the others are not keys.
                 .filter(count -> !Set.of(
@@ -72,18 +72,9 @@ public record ChangeResult(
                         .contains(count.getKey()))
                 .mapToInt(Map.Entry::getValue)
                 .sum();
-        return new ChangeResult(outcome(report), keyCount, report.left(), keys, Optional.empty(), false, List.of());
-    }
-
-    public static Outcome outcome(TaskReport report) {
-        if (report.isUncertain()) {
-            return Outcome.UNKNOWN;
-        }
-        if (report.doneCount() > 0) {
-            return report.isAllDone() ? Outcome.APPLIED : Outcome.PARTIAL;
-        }
-        boolean hasError = report.hasFailed() && !report.failures().isEmpty();
-        return hasError ? Outcome.FAILED : Outcome.UNCHANGED;
+        Outcome outcome = TaskOutcome.of(ChangeKind.of(label.activity()), report);
+        return new ChangeResult(outcome, keyCount, report.left(), keys, Optional.empty(), false, List.of())
+                .labeled(label);
     }
 
     /** Returns this result with the names of what was changed. They never include a value or a password. */
@@ -95,16 +86,6 @@ public record ChangeResult(
         return new ChangeResult(outcome, keyCount, left, keys, Optional.of(names), false, named);
     }
 
-    /** A delete promises to keep newer keys, so one that has left nothing else is applied in full. */
-    public ChangeResult endedAs(TaskReport.End end, ChangeKind kind) {
-        boolean isCompleteDelete = kind == ChangeKind.DELETE && end == TaskReport.End.COMPLETE;
-        boolean hasOnlyKept = left.count() > 0 && left.count() == left.keptCount();
-        if (outcome == Outcome.PARTIAL && isCompleteDelete && hasOnlyKept) {
-            return new ChangeResult(Outcome.APPLIED, keyCount, left, keys, subject, isKeyInSubject, commands);
-        }
-        return this;
-    }
-
     /** Returns this result of a task with what its keys do not tell: their source, or what was meant to be changed. */
     public ChangeResult labeled(TaskLabel label) {
         if (!label.file().isEmpty()) {
@@ -112,7 +93,8 @@ public record ChangeResult(
         }
         // An undo or redo of a move has both ends of each key.
         boolean hasSource = label.hasSource() || keys.count() > keyCount;
-        if (!hasSource && outcome == Outcome.APPLIED) {
+        boolean hasAllKeys = outcome == Outcome.APPLIED && left.count() == 0;
+        if (!hasSource && hasAllKeys) {
             return this;
         }
         boolean isOnlyKey = keyCount == 1

@@ -86,14 +86,7 @@ public final class Wiring {
                 new ChangeLogs(home.orElseGet(Wiring::userSettings).resolve("changes"), executor);
         changeLogs.sweep(environment.scheduler().instant());
         PageContext context = new PageContext(
-                background,
-                texts,
-                new FailureMessages(texts),
-                environment,
-                new Drafts(home.orElseGet(Wiring::userSettings).resolve("drafts"), background),
-                journals,
-                changeLogs,
-                choices);
+                background, texts, new FailureMessages(texts), environment, journals, changeLogs, choices);
         theme = new Theme(settings.preferences().appearance());
         theme.zoomPercentProperty().set(settings.preferences().zoomPercent());
         Gtk.ifRunning().ifPresent(gtk -> {
@@ -114,7 +107,8 @@ public final class Wiring {
         choices.formatsJsonProperty().set(settings.formatsJson());
         choices.formatsJsonProperty().subscribe(settingsStore::rememberFormatsJson);
         log = newLog(home, environment.scheduler());
-        window = new MainWindow(stage, clusters, theme, settingsStore, passwords, context, log);
+        Drafts drafts = new Drafts(home.orElseGet(Wiring::userSettings).resolve("drafts"), background);
+        window = new MainWindow(stage, clusters, theme, settingsStore, passwords, drafts, context, log);
     }
 
     static AppLog newLog(Optional<Path> home, InstantSource clock) {

@@ -55,15 +55,15 @@ class ArchitectureTest {
     static final ArchRule packagesUseOnlyWhatTheTableAllows = PackageTable.rule("io.e3fx.app", """
             .: connect diagnostics keys.editor keys.events keys.search keys.tree local page session.. shell \
                 shell.settings shell.workspace ui ui.value
-            cluster.activity: keys.tree page session.. ui
+            cluster.activity: page session.. ui
             cluster.auth: page session.. ui
             cluster.clients: cluster.members page session.. ui
-            cluster.health: cluster.maintenance cluster.members cluster.timeline format keys.tree page session.. ui
-            cluster.leases: keys.tree page session.. ui
+            cluster.health: cluster.maintenance cluster.members cluster.timeline format page session.. ui
+            cluster.leases: page session.. ui
             cluster.maintenance: cluster.members page session.. ui
             cluster.members: page session.. ui
             cluster.timeline: cluster.members page session.. ui
-            cluster.usage: keys.tree page session.. ui
+            cluster.usage: page session.. ui
             connect: paste session.. ssh ui
             connect.snapshot: page session.. ui
             console: copyas page paste session.. ui
@@ -72,7 +72,7 @@ class ArchitectureTest {
             format:
             keys.browser: keys.tree ui
             keys.drafts: format session.. ui.diff
-            keys.editor: format keys.drafts session.. ui ui.diff ui.text ui.value v2
+            keys.editor: format keys.drafts page session.. ui ui.diff ui.text ui.value v2
             keys.events: keys.tree keys.changes page session.. ui ui.diff ui.value
             keys.history: keys.editor keys.operations keys.tree page session.. ui ui.diff ui.value
             keys.importexport: copyas paste format keys.editor keys.operations keys.tree keys.changes page session.. ui ui.diff \
@@ -82,12 +82,12 @@ class ArchitectureTest {
             keys.search: format keys.browser keys.drafts keys.editor keys.operations keys.tree page session.. ui ui.text \
                 ui.value
             keys.tabs: keys.drafts keys.editor keys.tree page session.connection ui ui.diff
-            keys.tree: format session.. ui
+            keys.tree: format page session.. ui
             keys.changes: copyas format keys.editor keys.tree page session.. ui ui.diff
             local: cluster.members connect.snapshot local.experiments page session.changes session.connection ui
             local.experiments: cluster.timeline page session.changes ui
             local.logs: cluster.members local page session.. ui ui.text ui.value
-            page: copyas format keys.editor keys.tree session.. ui ui.diff ui.value
+            page: copyas format session.. ui ui.diff ui.value
             paste:
             session: session.connection session.history session.maintenance session.members \
                 session.activity session.requests ssh

@@ -1,6 +1,5 @@
 package io.e3fx.app.page;
 
-import io.e3fx.app.keys.tree.Freshness;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.client.ClusterIdentity.Rollback;

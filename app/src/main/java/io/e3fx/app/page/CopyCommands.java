@@ -130,7 +130,7 @@ public record CopyCommands(Page page) {
 
     private boolean hasSelectedValue() {
         ShownCluster cluster = page.cluster();
-        return cluster.keys().selection().isInTable()
+        return cluster.isSelectionInTable()
                 ? cluster.keys()
                         .selectedProperty()
                         .get()

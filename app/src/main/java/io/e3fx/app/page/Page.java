@@ -1,6 +1,5 @@
 package io.e3fx.app.page;
 
-import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.ui.Controls;
@@ -63,8 +62,8 @@ public record Page(
 
     private void findSelected(TreePath path, Consumer<Optional<KeyNode>> done) {
         KeyAccess keys = cluster.source().keys();
-        EditState state = cluster.editor().stateProperty().get();
-        if (cluster.keys().selection().isInTable()) {
+        ShownEditor.State state = cluster.editor().stateProperty().get();
+        if (cluster.isSelectionInTable()) {
             var _ = context.background().request(() -> keys.findInTree(path), done, this::warn);
         } else if (state.typed().isPresent() && cluster.statusProperty().get().isConnected()) {
             // The editor may not know the stored value under a draft that was just restored, or is being saved.

@@ -1,6 +1,5 @@
 package io.e3fx.app.page;
 
-import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.session.changes.ChangeLogs;
 import io.e3fx.app.session.connection.FailureMessages;
 import io.e3fx.app.ui.Background;
@@ -20,7 +19,6 @@ import io.e3fx.keyspace.run.JournalFolder;
  * @param background runs blocking work
  * @param failureMessages describes problems
  * @param environment provides the clock, threads and network
- * @param drafts the unsaved edits
  * @param journals the old values of tasks, for undo
  * @param changeLogs what the user has changed through each connection
  * @param choices the display options for values
@@ -30,7 +28,6 @@ public record PageContext(
         Texts texts,
         FailureMessages failureMessages,
         Environment environment,
-        Drafts drafts,
         JournalFolder journals,
         ChangeLogs changeLogs,
         ValueChoices choices) {
@@ -39,12 +36,12 @@ public record PageContext(
     public PageContext variant(String name) {
         Texts variant = texts.variant(name);
         return new PageContext(
-                background, variant, new FailureMessages(variant), environment, drafts, journals, changeLogs, choices);
+                background, variant, new FailureMessages(variant), environment, journals, changeLogs, choices);
     }
 
     /** Returns a copy with the services that belong to one cluster. */
     public PageContext with(Background ownBackground, FailureMessages ownMessages) {
-        return new PageContext(ownBackground, texts, ownMessages, environment, drafts, journals, changeLogs, choices);
+        return new PageContext(ownBackground, texts, ownMessages, environment, journals, changeLogs, choices);
     }
 
     /** Returns the two values of a key as a diff shows them. Call it on the FX thread. */

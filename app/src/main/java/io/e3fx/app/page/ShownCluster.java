@@ -2,8 +2,6 @@ package io.e3fx.app.page;
 
 import io.e3fx.app.copyas.ApiRequests;
 import io.e3fx.app.copyas.RequestText;
-import io.e3fx.app.keys.editor.EditorViewModel;
-import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.KeyspaceSession;
 import io.e3fx.app.session.WriteTimes;
@@ -11,6 +9,7 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.session.requests.LoggedRequest;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
@@ -19,11 +18,11 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
 import io.e3fx.launcher.cluster.KnownCluster;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.util.Subscription;
 
 /** The open cluster that a tab shows, as features see it. Confined to the FX thread. */
 public interface ShownCluster {
@@ -58,10 +57,10 @@ public interface ShownCluster {
     /** The state of the {@link #kubernetesGuard}. */
     ReadOnlyObjectProperty<KubernetesGuard.State> guardStateProperty();
 
-    KeyTreeViewModel keys();
+    ShownTree keys();
 
     /** The editor of the selected key. */
-    EditorViewModel editor();
+    ShownEditor editor();
 
     ReadOnlyObjectProperty<ConnectionStatus> statusProperty();
 
@@ -132,29 +131,20 @@ public interface ShownCluster {
         return access().revisions().isPresent() && isDirectory(path) ? path.asOwnKey() : path;
     }
 
+    /** Whether the selection is in a directory's table, and not in the tree or the search results. */
+    boolean isSelectionInTable();
+
     /** Whether the selection is one row of a directory's table that is a key, which the editor does not show. */
-    default boolean isKeyRowSelected() {
-        return keys().selection().isInTable()
-                && keys().selection().count() == 1
-                && keys().selectedProperty()
-                        .get()
-                        .filter(path -> !isDirectory(path))
-                        .isPresent();
-    }
+    boolean isKeyRowSelected();
 
     /** What commands act on: the selected rows, or else the {@linkplain #openKey open key}. It may be empty. */
-    default SelectedKeys selection() {
-        List<TreePath> paths = keys().selectedKeys();
-        Map<TreePath, Long> revisions = keys().selection().modRevisions(this::isOwn);
-        Optional<KeyNode> open = openKey();
-        open.ifPresent(key -> revisions.put(key.path().asPlainPath(), key.modRevision()));
-        if (paths.isEmpty() && open.isPresent()) {
-            // A v3 key can have keys below it, which the editor does not show.
-            TreePath path = open.get().path();
-            paths = List.of(access().revisions().isPresent() ? path.asOwnKey() : path);
-        }
-        return new SelectedKeys(this, source(), paths, revisions);
-    }
+    SelectedKeys selection();
+
+    /** The number of keys below a directory, if the tree has counted them. */
+    Optional<KeyCount> countBelow(TreePath directory);
+
+    /** Runs the listener whenever a key or the children of a directory change in the tree. */
+    Subscription onTreeChange(Runnable listener);
 
     /** The current version of the key in the editor; absent for a directory, and for a key that no longer exists. */
     default Optional<KeyNode> openKey() {

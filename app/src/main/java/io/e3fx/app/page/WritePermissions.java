@@ -1,6 +1,5 @@
 package io.e3fx.app.page;
 
-import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.auth.WritableKeys;
@@ -49,7 +48,7 @@ public final class WritePermissions {
      * the cluster is connected.
      */
     public Subscription follow() {
-        KeyTreeViewModel keys = cluster.keys();
+        ShownTree keys = cluster.keys();
         return Subscription.combine(
                 cluster.statusProperty().subscribe(status -> {
                     if (status.isConnected() && !wasRead) {
@@ -57,7 +56,7 @@ public final class WritePermissions {
                     }
                 }),
                 keys.selectedProperty().subscribe(this::update),
-                keys.subscribe((_, _) -> update()));
+                cluster.onTreeChange(this::update));
     }
 
     /** Reloads the user's roles in the background, and then updates the denied targets. */
@@ -80,7 +79,7 @@ public final class WritePermissions {
             denied.set(Map.of());
             return;
         }
-        KeyTreeViewModel keys = cluster.keys();
+        ShownTree keys = cluster.keys();
         Map<Target, TreePath> now = new EnumMap<>(Target.class);
         Optional<TreePath> shown = keys.selectedProperty().get().filter(path -> !isWritable(path));
         shown.ifPresent(path -> now.put(Target.SELECTION, path));

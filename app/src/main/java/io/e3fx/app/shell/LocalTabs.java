@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.local.LocalState;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.page.AppCommand;
@@ -59,6 +60,7 @@ final class LocalTabs implements AutoCloseable {
     private final PageFactory factory;
     private final WindowStatus windowStatus;
     private final SettingsStore settingsStore;
+    private final Drafts drafts;
     private final PageContext context;
     private final Map<LocalViewModel, LocalConnection> connections = new HashMap<>();
     private final Subscriptions subscriptions = new Subscriptions();
@@ -71,6 +73,7 @@ final class LocalTabs implements AutoCloseable {
             PageFactory factory,
             WindowStatus windowStatus,
             SettingsStore settingsStore,
+            Drafts drafts,
             PageContext context) {
         this.host = host;
         this.tabs = tabs;
@@ -78,6 +81,7 @@ final class LocalTabs implements AutoCloseable {
         this.factory = factory;
         this.windowStatus = windowStatus;
         this.settingsStore = settingsStore;
+        this.drafts = drafts;
         this.context = context;
     }
 
@@ -208,7 +212,7 @@ final class LocalTabs implements AutoCloseable {
 
     /** Reports the key of each v2 and v3 draft of the cluster. */
     void readDrafts(LocalViewModel cluster, Consumer<List<TreePath>> done) {
-        context.drafts().readKeys(connection(cluster).storageIds(), done);
+        drafts.readKeys(connection(cluster).storageIds(), done);
     }
 
     /** The gate of the cluster's tab. Without a tab, it follows the cluster's stored mark. */
@@ -270,7 +274,7 @@ final class LocalTabs implements AutoCloseable {
         settingsStore.remember(marks().withoutLocal(sighting(cluster)));
         var _ = context.changeLogs().delete(connection(cluster).changeLog());
         for (String id : connection(cluster).storageIds()) {
-            context.drafts().delete(id, problem -> host.warn(context.texts().get("deleteCluster.draftsKept", problem)));
+            drafts.delete(id, problem -> host.warn(context.texts().get("deleteCluster.draftsKept", problem)));
             settingsStore.forget(id);
         }
     }

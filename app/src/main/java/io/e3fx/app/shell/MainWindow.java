@@ -4,6 +4,7 @@ import io.e3fx.app.connect.KeychainPasswords;
 import io.e3fx.app.connect.snapshot.SnapshotDrop;
 import io.e3fx.app.diagnostics.AppLog;
 import io.e3fx.app.diagnostics.Diagnostics;
+import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalMembers;
 import io.e3fx.app.local.LocalNotifications;
@@ -62,6 +63,7 @@ public final class MainWindow implements AutoCloseable {
     private static final double MIN_HEIGHT = 560;
 
     private final Stage stage;
+    private final Drafts drafts;
     private final PageContext context;
     private final LocalClusters clusters;
     private final LocalCommands local;
@@ -88,6 +90,7 @@ public final class MainWindow implements AutoCloseable {
             Theme theme,
             SettingsStore settingsStore,
             KeychainPasswords passwords,
+            Drafts drafts,
             PageContext context,
             AppLog log) {
         this.stage = stage;
@@ -96,6 +99,7 @@ public final class MainWindow implements AutoCloseable {
         this.clusters = clusters;
         this.theme = theme;
         this.settingsStore = settingsStore;
+        this.drafts = drafts;
         this.context = context;
         this.tabs = new ClusterTabs(stage, context);
         this.requests = new TabRequests(stage, tabs.selectedProperty());
@@ -103,7 +107,7 @@ public final class MainWindow implements AutoCloseable {
         StatusLine statusLine = new StatusLine(context);
         WindowStatus status = new WindowStatus(tabs, statusLine);
         PageFactory factory = new PageFactory(settingsStore, context);
-        LocalTabs localTabs = new LocalTabs(messages, tabs, requests, factory, status, settingsStore, context);
+        LocalTabs localTabs = new LocalTabs(messages, tabs, requests, factory, status, settingsStore, drafts, context);
         subscriptions.add(localTabs::close);
         this.local = new LocalCommands(clusters, localTabs, messages, context.background(), context.texts());
         this.snapshots = new SnapshotTabs(stage, tabs, factory, local, settingsStore, context);
@@ -126,7 +130,7 @@ public final class MainWindow implements AutoCloseable {
                 snapshots,
                 local,
                 clusters::runningMembers);
-        factory.setHosts(() -> new TabHost(shared, settingsStore, context));
+        factory.setHosts(() -> new TabHost(shared, settingsStore, drafts, context));
         this.welcome = new WelcomePage(
                 clusters,
                 local,
@@ -227,10 +231,10 @@ public final class MainWindow implements AutoCloseable {
 
     /** Sets the action of Quit and of the window's close button. The user confirms it if work would be lost. */
     public void onQuit(Runnable quit) {
-        UnstoredDrafts drafts = new UnstoredDrafts(stage, context);
+        UnstoredDrafts unstored = new UnstoredDrafts(stage, drafts, context);
         stage.setOnCloseRequest(request -> {
             request.consume();
-            tabs.runningTasks().beforeQuitting(tabs.all(), () -> drafts.beforeQuitting(quit));
+            tabs.runningTasks().beforeQuitting(tabs.all(), () -> unstored.beforeQuitting(quit));
         });
     }
 

@@ -1,6 +1,7 @@
 package io.e3fx.app.shell;
 
 import io.e3fx.app.cluster.members.MemberActions;
+import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CopyDestination;
 import io.e3fx.app.page.Link;
@@ -60,16 +61,18 @@ final class TabHost extends WindowMessages implements PagesHost {
     private final ClusterTabs tabs;
     private final Shared shared;
     private final SettingsStore settingsStore;
+    private final Drafts drafts;
     private final PageContext context;
     private Optional<Tab> ownTab = Optional.empty();
     private String ownTitle = "";
     private BooleanProperty offersActions = new SimpleBooleanProperty(true);
 
-    TabHost(Shared shared, SettingsStore settingsStore, PageContext context) {
+    TabHost(Shared shared, SettingsStore settingsStore, Drafts drafts, PageContext context) {
         super(shared.window(), shared.toasts(), context.texts());
         this.tabs = shared.tabs();
         this.shared = shared;
         this.settingsStore = settingsStore;
+        this.drafts = drafts;
         this.context = context;
     }
 
@@ -335,6 +338,11 @@ final class TabHost extends WindowMessages implements PagesHost {
                 tabs.focusPage();
             }
         });
+    }
+
+    @Override
+    public Drafts drafts() {
+        return drafts;
     }
 
     @Override

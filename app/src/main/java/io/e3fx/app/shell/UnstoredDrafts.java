@@ -1,5 +1,6 @@
 package io.e3fx.app.shell;
 
+import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.RequestDialog;
@@ -11,13 +12,15 @@ import javafx.stage.Window;
 final class UnstoredDrafts {
 
     private final Window owner;
+    private final Drafts drafts;
     private final PageContext context;
 
     /** Whether an earlier request to quit is waiting for the disk or for the user. */
     private boolean isWaiting;
 
-    UnstoredDrafts(Window owner, PageContext context) {
+    UnstoredDrafts(Window owner, Drafts drafts, PageContext context) {
         this.owner = owner;
+        this.drafts = drafts;
         this.context = context;
     }
 
@@ -26,7 +29,7 @@ final class UnstoredDrafts {
             return;
         }
         isWaiting = true;
-        context.drafts().flush(keys -> {
+        drafts.flush(keys -> {
             if (keys.isEmpty()) {
                 isWaiting = false;
                 quit.run();

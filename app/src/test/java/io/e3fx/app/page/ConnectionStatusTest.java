@@ -2,7 +2,6 @@ package io.e3fx.app.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.keys.tree.Freshness;
 import io.e3fx.app.page.ConnectionStatus.State;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.client.ClientException;

@@ -6,7 +6,6 @@ import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.FormText;
 import io.e3fx.app.connect.MemoryKeychain;
-import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.changes.ChangeLogs;
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -86,7 +85,6 @@ class ConnectionOpenerTest {
                 texts,
                 new FailureMessages(texts),
                 kit.environment(),
-                new Drafts(folder, background),
                 new JournalFolder(folder),
                 new ChangeLogs(folder, Runnable::run),
                 new ValueChoices());

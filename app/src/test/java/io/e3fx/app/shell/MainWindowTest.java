@@ -93,7 +93,6 @@ class MainWindowTest {
                 texts,
                 new FailureMessages(texts),
                 kit.environment(),
-                new Drafts(folder, background),
                 new JournalFolder(folder),
                 new ChangeLogs(folder, Runnable::run),
                 new ValueChoices());
@@ -102,7 +101,15 @@ class MainWindowTest {
         local = clusters.defaultCluster();
         settingsStore = new SettingsStore(new SettingsFile(folder), Settings.defaults(), background, _ -> {});
         AppLog log = new AppLog(folder, kit.clock());
-        window = new MainWindow(stage, clusters, theme, settingsStore, new MemoryKeychain().passwords(), context, log);
+        window = new MainWindow(
+                stage,
+                clusters,
+                theme,
+                settingsStore,
+                new MemoryKeychain().passwords(),
+                new Drafts(folder, background),
+                context,
+                log);
         stage.setWidth(1000);
         stage.setHeight(640);
         window.show();

@@ -101,7 +101,6 @@ class WorkspaceTest {
                 texts,
                 new FailureMessages(texts),
                 kit.environment(),
-                new Drafts(folder, background),
                 new JournalFolder(folder),
                 new ChangeLogs(folder, Runnable::run),
                 new ValueChoices());
@@ -115,8 +114,11 @@ class WorkspaceTest {
         ClusterViewModel cluster = new ClusterViewModel(
                 opener, MemberActions.none(), new TimelineViewModel(false, context.clock()), context);
         KeyCounts both = new KeyCounts(Map.of(ApiVersion.V2, Optional.empty(), ApiVersion.V3, Optional.empty()));
-        workspace =
-                Workspace.open(cluster, new SimpleObjectProperty<>(both), settingsStore(context), new StubHost(stage));
+        workspace = Workspace.open(
+                cluster,
+                new SimpleObjectProperty<>(both),
+                settingsStore(context),
+                new StubHost(stage, new Drafts(folder, background)));
         stage.setScene(new Scene(workspace, 900, 700));
         stage.show();
     }
@@ -219,7 +221,7 @@ class WorkspaceTest {
         assertThat(FxExtension.onFx(condition)).isTrue();
     }
 
-    private record StubHost(Window window) implements PagesHost {
+    private record StubHost(Window window, Drafts drafts) implements PagesHost {
         @Override
         public void withdrawActions() {}
 

@@ -7,7 +7,6 @@ import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
-import io.e3fx.app.page.DraftsCopy;
 import io.e3fx.app.page.Feature;
 import io.e3fx.app.page.Needs;
 import io.e3fx.app.page.Page;
@@ -50,6 +49,7 @@ public final class ChangesTool implements Tool {
 
     private final Page page;
     private final TasksViewModel tasks;
+    private final EditorViewModel editor;
     private final UndoCommands undo;
     private final ObservableValue<Journal> journal;
     private final ChangeTexts texts;
@@ -59,12 +59,22 @@ public final class ChangesTool implements Tool {
     public static <M> Feature<M> feature(
             Function<M, UndoViewModel> changes,
             Function<M, TasksViewModel> tasks,
+            Function<M, EditorViewModel> editor,
             Function<M, Consumer<TreePath>> openTab) {
         return Feature.live(
-                (page, of) -> new ChangesTool(page, changes.apply(of), tasks.apply(of), openTab.apply(of)), UNDO, REDO);
+                (page, of) ->
+                        new ChangesTool(page, changes.apply(of), tasks.apply(of), editor.apply(of), openTab.apply(of)),
+                UNDO,
+                REDO);
     }
 
-    private ChangesTool(Page page, UndoViewModel changes, TasksViewModel tasks, Consumer<TreePath> openTab) {
+    private ChangesTool(
+            Page page,
+            UndoViewModel changes,
+            TasksViewModel tasks,
+            EditorViewModel editor,
+            Consumer<TreePath> openTab) {
+        this.editor = editor;
         this.openTab = openTab;
         this.page = page;
         this.tasks = tasks;
@@ -113,9 +123,7 @@ public final class ChangesTool implements Tool {
     private Node draftsPane(CommandTable commands) {
         DraftsView drafts = new DraftsView(
                 new DraftConflicts(
-                        page.cluster().editor(),
-                        page.cluster().access(),
-                        page.context().background()),
+                        editor, page.cluster().access(), page.context().background()),
                 openTab.andThen(_ -> commands.run(AppCommand.FOCUS_EDITOR)),
                 page.context().texts(),
                 page.scope());
@@ -125,7 +133,6 @@ public final class ChangesTool implements Tool {
     }
 
     private void addDrafts(CommandTable commands, ToolPanes panes) {
-        EditorViewModel editor = page.cluster().editor();
         StringProperty title = panes.add("drafts", page.text("drafts.title"), Icon.EDIT, () -> draftsPane(commands));
         BooleanProperty hasDrafts = new SimpleBooleanProperty();
         panes.drawer().offerWhen("drafts", hasDrafts);
@@ -151,7 +158,6 @@ public final class ChangesTool implements Tool {
         save.setId("drafts-save-all");
         Label note = Nodes.truncating(Nodes.label("", "footer-text"));
         note.textProperty().bind(commands.denialProperty(AppCommand.SAVE_ALL).map(denial -> denial.orElse("")));
-        EditorViewModel editor = page.cluster().editor();
         Button copy = Nodes.button(
                 Icon.COPY,
                 page.text("differences.copy"),

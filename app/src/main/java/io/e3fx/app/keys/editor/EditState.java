@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.editor;
 
 import io.e3fx.app.format.ValueWarning;
+import io.e3fx.app.page.ShownEditor;
 import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
@@ -14,7 +15,7 @@ import java.util.Optional;
  * The editor's state for one key: a pure state machine driven by {@link #next}. No change on the server ever discards a
  * draft. Immutable.
  */
-public sealed interface EditState {
+public sealed interface EditState extends ShownEditor.State {
 
     /** No key is selected. */
     record Nothing() implements EditState {}
@@ -277,7 +278,7 @@ public sealed interface EditState {
         return new Nothing();
     }
 
-    /** The key that this state refers to. */
+    @Override
     default Optional<TreePath> path() {
         return switch (this) {
             case Nothing _ -> Optional.empty();
@@ -290,7 +291,7 @@ public sealed interface EditState {
         };
     }
 
-    /** The draft's value, if there is a draft. */
+    @Override
     default Optional<Bytes> typed() {
         return switch (this) {
             case Editing editing -> Optional.of(editing.draft());
@@ -299,12 +300,12 @@ public sealed interface EditState {
         };
     }
 
-    /** The key or directory as it was read from the server, if any. */
+    @Override
     default Optional<KeyNode> shown() {
         return this instanceof Viewing viewing ? Optional.of(viewing.node()) : edited().map(base -> base);
     }
 
-    /** The newest known version on the server, which differs from {@link #shown} during a conflict. */
+    @Override
     default Optional<KeyNode> latest() {
         return switch (this instanceof Editing editing ? editing.theirs() : new Theirs.Same()) {
             case Theirs.Same _ -> shown();

@@ -4,6 +4,7 @@ import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.drafts.DraftLimits;
 import io.e3fx.app.keys.drafts.UnfinishedMerge;
 import io.e3fx.app.keys.editor.EditState.Input;
+import io.e3fx.app.page.ShownEditor;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
@@ -34,7 +35,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
  * Reads and edits the selected key. Retains the state of open keys and drafts while another key is selected.
  * Confined to the FX thread.
  */
-public final class EditorViewModel {
+public final class EditorViewModel implements ShownEditor {
 
     private final KeyAccess access;
 
@@ -142,6 +143,7 @@ public final class EditorViewModel {
         unstoredDrafts.set(unstored);
     }
 
+    @Override
     public ReadOnlyObjectProperty<Set<TreePath>> draftKeysProperty() {
         return draftKeys.getReadOnlyProperty();
     }
@@ -176,7 +178,7 @@ public final class EditorViewModel {
         return stored.splitAt(access.locate(stored.key()).separator());
     }
 
-    /** Whether this page or another page of the cluster has a draft of the key. */
+    @Override
     public boolean isDrafted(TreePath key) {
         return draftKeys().contains(key) || hasDraftInOtherPage.test(key);
     }
@@ -185,6 +187,7 @@ public final class EditorViewModel {
      * Moves a renamed key's draft to the new name, and then runs {@code then}. The draft stays where it is if the new key
      * has a draft, or does not have the value that was edited.
      */
+    @Override
     public void moveDraft(TreePath from, TreePath to, Runnable then) {
         reads.readOnce(to, input -> {
             finishTyping();
@@ -243,10 +246,12 @@ public final class EditorViewModel {
         }
     }
 
+    @Override
     public ReadOnlyObjectProperty<EditState> stateProperty() {
         return state.getReadOnlyProperty();
     }
 
+    @Override
     public Set<TreePath> draftKeys() {
         return draftKeys.get();
     }
@@ -327,6 +332,7 @@ public final class EditorViewModel {
         show(state.get().path());
     }
 
+    @Override
     public void reload() {
         state.get().path().ifPresent(key -> {
             if (!isPast() && edited(key).draft().isPresent()) {
@@ -351,7 +357,7 @@ public final class EditorViewModel {
         }
     }
 
-    /** Makes the bytes the draft of the displayed key. Returns false if it is another key, or cannot be edited. */
+    @Override
     public boolean replaceDraft(TreePath key, Bytes draft) {
         if (!isShown(key)) {
             return false;

@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.history;
 
 import io.e3fx.app.keys.operations.OperationCommands;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Link;
@@ -28,11 +29,11 @@ public final class HistoryCommands {
     private final TimeTravelViewModel travel;
 
     /** Creates the commands. The page's session must have a history. */
-    public HistoryCommands(Page page, OperationCommands operations) {
+    public HistoryCommands(Page page, KeyTreeViewModel keys, OperationCommands operations) {
         this.page = page;
         this.cluster = page.cluster();
         this.operations = operations;
-        travel = new TimeTravelViewModel(page);
+        travel = new TimeTravelViewModel(page, keys::showMarks);
     }
 
     /**

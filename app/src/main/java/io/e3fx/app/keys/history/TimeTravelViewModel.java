@@ -62,6 +62,7 @@ final class TimeTravelViewModel {
     private final Page page;
     private final Texts texts;
     private final ShownCluster cluster;
+    private final Consumer<ChangeMarks> showMarks;
     private final PastRevisions revisions;
     private final Latest checking;
     private final Latest marking;
@@ -81,7 +82,8 @@ final class TimeTravelViewModel {
     /** The direction of a {@link #step} that is waiting for older history to load; 0 if there is none. */
     private int pendingStep;
 
-    TimeTravelViewModel(Page page) {
+    TimeTravelViewModel(Page page, Consumer<ChangeMarks> showMarks) {
+        this.showMarks = showMarks;
         this.page = page;
         this.cluster = page.cluster();
         texts = page.context().texts();
@@ -283,7 +285,7 @@ final class TimeTravelViewModel {
 
     private void showMarks(Optional<ChangeMarks> next) {
         marks = next;
-        cluster.keys().showMarks(next.orElseGet(() -> new ChangeMarks(0)));
+        showMarks.accept(next.orElseGet(() -> new ChangeMarks(0)));
         publish(notice);
     }
 

@@ -5,6 +5,7 @@ import io.e3fx.app.keys.operations.Preview;
 import io.e3fx.app.keys.operations.PreviewDialog;
 import io.e3fx.app.keys.tree.Children;
 import io.e3fx.app.keys.tree.KeyTree;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.paste.TabAddresses;
@@ -69,6 +70,7 @@ final class FileSide implements ComparisonSide {
     private final KeyNaming naming;
     private final Texts texts;
     private final ShownCluster cluster;
+    private final KeyTreeViewModel tree;
     private final RecentExports exports;
     private final Optional<TreePath> into;
     private final Label relativeNames;
@@ -94,9 +96,11 @@ final class FileSide implements ComparisonSide {
      */
     FileSide(
             Page page,
+            KeyTreeViewModel tree,
             Optional<TreePath> into,
             TabAddresses addresses,
             Optional<BiConsumer<List<Path>, TreePath>> storeAsKeys) {
+        this.tree = tree;
         this.storeAsKeys = storeAsKeys;
         this.addresses = addresses;
         this.into = into;
@@ -380,8 +384,7 @@ final class FileSide implements ComparisonSide {
         if (!selected.isRoot() || naming.hasTextPaths()) {
             return selected.toString();
         }
-        Children children = cluster.keys()
-                .treeProperty()
+        Children children = tree.treeProperty()
                 .get()
                 .listed(TreePath.ROOT)
                 .map(KeyTree.Directory::children)

@@ -5,6 +5,7 @@ import io.e3fx.app.keys.changes.TasksViewModel;
 import io.e3fx.app.keys.changes.UndoViewModel;
 import io.e3fx.app.keys.operations.KeyScope;
 import io.e3fx.app.keys.operations.OperationCommands;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
@@ -44,6 +45,7 @@ import javafx.beans.value.ObservableValue;
 public final class ImportExportTool implements Tool {
 
     private final Page page;
+    private final KeyTreeViewModel tree;
     private final OperationCommands operations;
     private final Supplier<ObservedCluster> members;
     private final Latest copying;
@@ -52,9 +54,11 @@ public final class ImportExportTool implements Tool {
     public static <M> Feature<M> feature(
             Function<M, UndoViewModel> changes,
             Function<M, TasksViewModel> tasks,
+            Function<M, KeyTreeViewModel> tree,
             Function<M, ObservedCluster> members) {
         return Feature.of(
-                (page, of) -> new ImportExportTool(page, changes.apply(of), tasks.apply(of), () -> members.apply(of)),
+                (page, of) -> new ImportExportTool(
+                        page, changes.apply(of), tasks.apply(of), tree.apply(of), () -> members.apply(of)),
                 AppCommand.EXPORT,
                 AppCommand.IMPORT,
                 AppCommand.COMPARE_WITH,
@@ -62,11 +66,16 @@ public final class ImportExportTool implements Tool {
     }
 
     private ImportExportTool(
-            Page page, UndoViewModel changes, TasksViewModel tasks, Supplier<ObservedCluster> members) {
+            Page page,
+            UndoViewModel changes,
+            TasksViewModel tasks,
+            KeyTreeViewModel tree,
+            Supplier<ObservedCluster> members) {
+        this.tree = tree;
         this.members = members;
         copying = new Latest(page.context().background());
         this.page = page;
-        operations = new OperationCommands(page, changes, tasks);
+        operations = new OperationCommands(page, tree, changes, tasks);
     }
 
     @Override
@@ -93,8 +102,8 @@ public final class ImportExportTool implements Tool {
         ObservableValue<Optional<String>> notComparable = page.scope()
                 .computed(
                         this::whyNotComparable,
-                        page.cluster().keys().selectionProperty(),
-                        page.cluster().keys().treeProperty(),
+                        tree.selectionProperty(),
+                        tree.treeProperty(),
                         page.cluster().sourceProperty());
         commands.denyWhen(AppCommand.COMPARE_SELECTED, notComparable);
         panes.onLink(Link.Compare.class, link -> {
@@ -109,12 +118,11 @@ public final class ImportExportTool implements Tool {
     /** Includes what is selected or displayed but was added after the shown revision, which other commands cannot act on. */
     private List<TreePath> pathsToRestore() {
         ShownCluster cluster = page.cluster();
-        List<TreePath> rows =
-                List.copyOf(cluster.keys().selectionProperty().get().keys());
-        if (rows.size() > cluster.keys().selectedKeys().size()) {
+        List<TreePath> rows = List.copyOf(tree.selectionProperty().get().keys());
+        if (rows.size() > tree.selectedKeys().size()) {
             return Transfer.outermost(rows);
         }
-        Optional<TreePath> shown = cluster.keys().shownProperty().get();
+        Optional<TreePath> shown = tree.shownProperty().get();
         return cluster.selection().isEmpty() && shown.isPresent()
                 ? List.of(shown.get())
                 : KeyScope.of(cluster.selection()).paths();
@@ -192,7 +200,7 @@ public final class ImportExportTool implements Tool {
         }
 
         ExportDialog dialog = new ExportDialog(page.host(), model, scope, page.context());
-        if (scope.paths().contains(page.cluster().keys().top())) {
+        if (scope.paths().contains(tree.top())) {
             KeyCounts counts = page.counts().getValue();
             ConnectionSettings access = page.session().access();
             Optional<KnownCluster> local = page.cluster().localCluster();
@@ -213,7 +221,7 @@ public final class ImportExportTool implements Tool {
     }
 
     private FileSide importFile(Optional<TreePath> into) {
-        FileSide side = new FileSide(page, into, addresses(), Optional.of(operations::files));
+        FileSide side = new FileSide(page, tree, into, addresses(), Optional.of(operations::files));
         show(side, Scope.SOURCE_ONLY, Activity.FILES);
         return side;
     }
@@ -221,7 +229,7 @@ public final class ImportExportTool implements Tool {
     private void compareFile(String directory) {
         Optional<TreePath> into =
                 Optional.of(page.session().access().path(directory)).filter(path -> !path.isRoot());
-        show(new FileSide(page, into, addresses(), Optional.empty()), Scope.BOTH, Activity.COMPARE);
+        show(new FileSide(page, tree, into, addresses(), Optional.empty()), Scope.BOTH, Activity.COMPARE);
     }
 
     private TabAddresses addresses() {
@@ -231,8 +239,7 @@ public final class ImportExportTool implements Tool {
     private Optional<String> whyNotComparable() {
         ShownCluster cluster = page.cluster();
         // Count first, because listing a large selection is slow.
-        List<TreePath> paths =
-                cluster.keys().selection().count() == 2 ? cluster.keys().selectedKeys() : List.of();
+        List<TreePath> paths = tree.selection().count() == 2 ? tree.selectedKeys() : List.of();
         long directories = paths.stream().filter(cluster::isDirectory).count();
         if (paths.size() != 2 || directories == 1) {
             return Optional.of(page.text("compare.selected.needsTwo"));
@@ -244,7 +251,7 @@ public final class ImportExportTool implements Tool {
     }
 
     private void compareSelected() {
-        List<TreePath> paths = page.cluster().keys().selectedKeys();
+        List<TreePath> paths = tree.selectedKeys();
         if (page.cluster().isDirectory(paths.getFirst())) {
             compare(new Link.Compare(
                             page.cluster(),

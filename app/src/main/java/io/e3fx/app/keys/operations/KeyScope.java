@@ -1,7 +1,6 @@
 package io.e3fx.app.keys.operations;
 
 import io.e3fx.app.keys.browser.CountTexts;
-import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.page.SelectedKeys;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.ui.Texts;
@@ -55,9 +54,7 @@ public record KeyScope(SelectedKeys selection, List<TreePath> paths, boolean isD
         if (cluster.source().isPast()) {
             return scope;
         }
-        return cluster.keys()
-                .counts()
-                .of(TreeEntry.directory(directory, 0))
+        return cluster.countBelow(directory)
                 .map(count -> texts.join(scope, texts.get("scope.count", CountTexts.keys(count, texts))))
                 .orElse(scope);
     }

@@ -5,6 +5,7 @@ import io.e3fx.app.keys.changes.ChangeTexts;
 import io.e3fx.app.keys.changes.TasksViewModel;
 import io.e3fx.app.keys.changes.UndoCommands;
 import io.e3fx.app.keys.changes.UndoViewModel;
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.CommandTable;
@@ -57,6 +58,7 @@ public final class OperationCommands implements TreeDrops {
 
     private final Page page;
     private final ShownCluster cluster;
+    private final KeyTreeViewModel tree;
     private final JournaledKeys access;
     private final UndoViewModel changes;
     private final TasksViewModel tasks;
@@ -69,7 +71,8 @@ public final class OperationCommands implements TreeDrops {
     private final DeleteCommands deletes;
     private final TtlCommands ttls;
 
-    public OperationCommands(Page page, UndoViewModel changes, TasksViewModel tasks) {
+    public OperationCommands(Page page, KeyTreeViewModel tree, UndoViewModel changes, TasksViewModel tasks) {
+        this.tree = tree;
         this.page = page;
         this.cluster = page.cluster();
         this.access = changes.keys();
@@ -472,7 +475,7 @@ public final class OperationCommands implements TreeDrops {
                 RestoreHazards.Check.at(cluster.access(), context.choices().encryption()),
                 context,
                 (plan, destination, target) -> start(request, plan, destination, target, typing));
-        if (TransferResult.opensKey(cluster, request)) {
+        if (TransferResult.opensKey(tree, request)) {
             typing.follow(dialog, dialog.isReading());
         }
         return dialog;
@@ -499,8 +502,8 @@ public final class OperationCommands implements TreeDrops {
         if (request.activity() == Activity.MOVE) {
             changes.noteMove(request.sources(), target);
         }
-        TransferResult result = new TransferResult(cluster, request, typing);
-        if (TransferResult.opensKey(cluster, request)) {
+        TransferResult result = new TransferResult(cluster, tree, request, typing);
+        if (TransferResult.opensKey(tree, request)) {
             typing.holdWhile(() -> tasks.runningCountProperty().get() > 0 || result.hasSucceeded());
         }
         run(label, plan, () -> result.open(target));

@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.operations;
 
 import io.e3fx.app.format.ValueWarning;
+import io.e3fx.app.keys.changes.DraftsCopy;
 import io.e3fx.app.keys.editor.DraftConflicts;
 import io.e3fx.app.keys.editor.DraftTransaction;
 import io.e3fx.app.keys.editor.DraftTransaction.Preview;
@@ -9,7 +10,6 @@ import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Availability;
 import io.e3fx.app.page.CommandTable;
-import io.e3fx.app.page.DraftsCopy;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Controls;
@@ -42,23 +42,24 @@ public final class SaveAllDialog extends RequestDialog {
     private boolean isClosed;
 
     /** Offers Save all if the keyspace has transactions. */
-    public static void register(CommandTable commands, Page page, OperationCommands operations) {
+    public static void register(
+            CommandTable commands, Page page, EditorViewModel editor, OperationCommands operations) {
         if (page.cluster().access().revisions().isEmpty()) {
             return;
         }
-        EditorViewModel editor = page.cluster().editor();
         commands.on(AppCommand.SAVE_ALL, () -> {
             DraftTransaction transaction =
                     new DraftTransaction(editor, page.context().background());
             // The last keystroke, which is only now applied, may have ended the only draft.
             if (!transaction.keys().isEmpty()) {
-                new SaveAllDialog(page, transaction, operations).show();
+                new SaveAllDialog(page, editor, transaction, operations).show();
             }
         });
         commands.enableWhen(AppCommand.SAVE_ALL, editor.draftKeysProperty().map(keys -> !keys.isEmpty()));
     }
 
-    private SaveAllDialog(Page page, DraftTransaction transaction, OperationCommands operations) {
+    private SaveAllDialog(
+            Page page, EditorViewModel editor, DraftTransaction transaction, OperationCommands operations) {
         super(
                 page.host().window(),
                 Icon.SAVE,
@@ -75,8 +76,7 @@ public final class SaveAllDialog extends RequestDialog {
         var source =
                 new ChangeSummaries.Source<>(table::visibleRows, Preview::key, SaveAllDialog::valuesOf, table::redraw);
         summaries = new ChangeSummaries<>(source, Duration.ZERO, background, ui.texts());
-        DraftConflicts conflicts =
-                new DraftConflicts(page.cluster().editor(), page.cluster().access(), background);
+        DraftConflicts conflicts = new DraftConflicts(editor, page.cluster().access(), background);
         table.keyColumn("key", 300, draft -> draft.key().toString()).column("change", 320, draft -> {
             String mark = conflicts.mark(draft.key(), ui.texts());
             return mark.isEmpty() ? summaries.of(draft).orElse("") : mark;

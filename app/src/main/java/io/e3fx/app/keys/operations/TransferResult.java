@@ -21,11 +21,11 @@ final class TransferResult {
     private boolean hasSucceeded;
 
     /** Notes where the user is when the task starts. */
-    TransferResult(ShownCluster cluster, TransferDialog.Request request, EarlyTyping typing) {
+    TransferResult(ShownCluster cluster, KeyTreeViewModel keys, TransferDialog.Request request, EarlyTyping typing) {
         this.typing = typing;
         this.cluster = cluster;
         this.request = request;
-        keys = cluster.keys();
+        this.keys = keys;
         source = request.sources().getFirst();
         isKey = !cluster.isDirectory(source);
         place = keys.selection().place();
@@ -33,12 +33,12 @@ final class TransferResult {
     }
 
     /** Whether the result is one key that takes the place of the open one. */
-    static boolean opensKey(ShownCluster cluster, TransferDialog.Request request) {
+    static boolean opensKey(KeyTreeViewModel keys, TransferDialog.Request request) {
         TreePath source = request.sources().getFirst();
-        if (!request.isDestinationFullPath() || cluster.isDirectory(source)) {
+        if (!request.isDestinationFullPath() || keys.isDirectory(source)) {
             return false;
         }
-        boolean isOpen = isSameKey(cluster.keys().selection().place().shown(), source);
+        boolean isOpen = isSameKey(keys.selection().place().shown(), source);
         return request.isDuplicate() || (request.activity() == Activity.MOVE && isOpen);
     }
 

@@ -38,11 +38,12 @@ final class HitCell extends ListCell<Hit> {
     /** Creates a cell. {@code value} returns the text of a hit's value line, or empty if it has no such line. */
     HitCell(
             Page page,
+            KeyTreeViewModel keys,
             Function<Hit, Icon> icon,
             Function<Hit, String> badgeText,
             Function<Hit, Optional<String>> value) {
         this.value = value;
-        keys = page.cluster().keys();
+        this.keys = keys;
         mark = new ChangeMark(page.context().texts());
         Node firstLine = Nodes.row("find-row", glyph, name, Nodes.grow(directory), mark, badge);
         content = Nodes.column("search-hit", firstLine, directoryBelow, excerpt);

@@ -6,6 +6,7 @@ import static io.e3fx.app.page.Needs.Condition.LIVE;
 import static io.e3fx.app.page.Needs.Condition.SELECTED_PATH;
 
 import atlantafx.base.theme.Styles;
+import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.search.SearchViewModel.State;
 import io.e3fx.app.keys.search.SearchViewModel.Trigger;
@@ -72,6 +73,7 @@ public final class SearchTool {
     private final KeyTreeViewModel keys;
     private final CommandTable commands;
     private final MarkedKeys bookmarks;
+    private final EditorViewModel editor;
     private final SearchViewModel model;
     private final SearchForm form;
     private final RecentMenu recent;
@@ -86,12 +88,19 @@ public final class SearchTool {
     private boolean isUpHeld;
 
     /** Creates the controls and registers their commands. */
-    public SearchTool(Page page, CommandTable commands, OperationCommands operations, MarkedKeys bookmarks) {
+    public SearchTool(
+            Page page,
+            KeyTreeViewModel keys,
+            EditorViewModel editor,
+            CommandTable commands,
+            OperationCommands operations,
+            MarkedKeys bookmarks) {
         this.page = page;
         this.commands = commands;
         this.bookmarks = bookmarks;
         ShownCluster cluster = page.cluster();
-        keys = cluster.keys();
+        this.keys = keys;
+        this.editor = editor;
         separator = cluster.session().access().separator();
         model = new SearchViewModel(
                 cluster::source,
@@ -102,7 +111,7 @@ public final class SearchTool {
         form = new SearchForm(page.context().texts(), viewTop(), this::search);
         recent = new RecentMenu(page.context().texts(), form);
         form.beforeDiscard(this::rememberFinished);
-        view = new SearchView(page, model, form, commands, operations, this::open);
+        view = new SearchView(page, keys, model, form, commands, operations, this::open);
         view.onSelected(_ -> rememberUsed());
         status = new SearchStatus(
                 page, model, form, bookmarkButton(), view.replaceLink(operations, recent::add), this::search);
@@ -179,7 +188,7 @@ public final class SearchTool {
 
     /** Shows the match of each selected result in this pane, whose selected charsets also apply to Replace. */
     public void showMatchesIn(ValuePane pane) {
-        ShownMatch match = new ShownMatch(page, pane.finder());
+        ShownMatch match = new ShownMatch(page, editor.stateProperty(), pane.finder());
         view.setCharsets(pane::selectedCharset);
         view.onSelected(hit -> match.select(hit, form.input()));
     }

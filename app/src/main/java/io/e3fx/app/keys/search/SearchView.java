@@ -59,13 +59,14 @@ final class SearchView extends BorderPane {
 
     SearchView(
             Page page,
+            KeyTreeViewModel keys,
             SearchViewModel model,
             SearchForm form,
             CommandTable commands,
             OperationCommands operations,
             Consumer<Hit> open) {
         this.page = page;
-        keys = page.cluster().keys();
+        this.keys = keys;
         this.model = model;
         this.form = form;
         this.commands = commands;
@@ -187,6 +188,7 @@ final class SearchView extends BorderPane {
     private HitCell cell() {
         return new HitCell(
                 page,
+                keys,
                 hit -> model.state() instanceof State.Bookmarks
                         ? Icon.STAR
                         : hit.isDirectory() ? Icon.DIRECTORY : Icon.KEY,

@@ -16,9 +16,9 @@ final class ShownMatch {
     /** Used only once, so that a later change of the value or the results does not move the cursor. */
     private Optional<SearchInput> pending = Optional.empty();
 
-    ShownMatch(Page page, Finder finder) {
+    ShownMatch(Page page, ObservableValue<EditState> editor, Finder finder) {
         this.finder = finder;
-        editor = page.cluster().editor().stateProperty();
+        this.editor = editor;
         page.scope().onChange(this::update, editor);
     }
 

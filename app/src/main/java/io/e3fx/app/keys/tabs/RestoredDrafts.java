@@ -2,6 +2,7 @@ package io.e3fx.app.keys.tabs;
 
 import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.editor.Drafts;
+import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Banner;
@@ -16,13 +17,17 @@ import javafx.util.Subscription;
 public final class RestoredDrafts implements Drafts.Listener {
 
     private final Page page;
+    private final Drafts drafts;
+    private final EditorViewModel editor;
     private final Banner banner = new Banner();
     private final Button review;
     private final Button dismiss;
     private Optional<Drafts.Membership> joined = Optional.empty();
     private List<Draft> unclaimed = List.of();
 
-    public RestoredDrafts(Page page, Banners banners) {
+    public RestoredDrafts(Page page, Banners banners, Drafts drafts, EditorViewModel editor) {
+        this.drafts = drafts;
+        this.editor = editor;
         this.page = page;
         Controls ui = page.controls("unclaimed");
         review = ui.button(
@@ -37,14 +42,7 @@ public final class RestoredDrafts implements Drafts.Listener {
         if (joined.isPresent()) {
             return;
         }
-        joined = Optional.of(page.context()
-                .drafts()
-                .join(
-                        storageId,
-                        clusterId,
-                        page.host().ownership(page.cluster()),
-                        page.cluster().editor(),
-                        this));
+        joined = Optional.of(drafts.join(storageId, clusterId, page.host().ownership(page.cluster()), editor, this));
     }
 
     /** Follows an edit of the connections, after it has reached all tabs. */
@@ -98,7 +96,6 @@ public final class RestoredDrafts implements Drafts.Listener {
 
     @Override
     public void corrupt(int count) {
-        page.host()
-                .warn(page.text("drafts.corrupt", count, page.context().drafts().home()));
+        page.host().warn(page.text("drafts.corrupt", count, drafts.home()));
     }
 }

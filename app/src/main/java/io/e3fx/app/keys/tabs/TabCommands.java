@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.tabs;
 
+import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.Page;
@@ -25,6 +26,7 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
             new KeyCodeCombination(KeyCode.TAB, KeyCombination.CONTROL_DOWN, KeyCombination.SHIFT_DOWN);
 
     private final ShownCluster cluster;
+    private final KeyTreeViewModel keys;
     private final KeyTabsViewModel tabs;
     private final Texts texts;
     private final PageHost host;
@@ -32,13 +34,14 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
     private Runnable focusContent = () -> {};
     private boolean isDraftNoticeShown;
 
-    public TabCommands(Page page, KeyTabsViewModel tabs) {
+    public TabCommands(Page page, KeyTreeViewModel keys, KeyTabsViewModel tabs) {
+        this.keys = keys;
         this.cluster = page.cluster();
         this.tabs = tabs;
         this.texts = page.context().texts();
         this.host = page.host();
         view = new KeyTabsView(tabs, cluster.editor().draftKeysProperty(), this, texts);
-        view.followTree(cluster.keys().treeProperty());
+        view.followTree(keys.treeProperty());
     }
 
     public KeyTabsView view() {
@@ -57,7 +60,7 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
                 .on(AppCommand.NEXT_TAB, tabs::next)
                 .on(AppCommand.PREVIOUS_TAB, tabs::previous);
         page.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
-        view.getChildren().addAll(0, new KeyNavigation(cluster.keys()).register(table, page, texts));
+        view.getChildren().addAll(0, new KeyNavigation(keys).register(table, page, texts));
     }
 
     /** Closes the active tab; returns false if there is none. */
@@ -108,7 +111,7 @@ public final class TabCommands implements KeyTabsView.Host, AutoCloseable {
     }
 
     private void openSelected() {
-        cluster.keys().selectedProperty().get().ifPresent(this::open);
+        keys.selectedProperty().get().ifPresent(this::open);
     }
 
     private void pressed(KeyEvent press) {

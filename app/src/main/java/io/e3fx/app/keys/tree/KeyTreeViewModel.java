@@ -1,5 +1,7 @@
 package io.e3fx.app.keys.tree;
 
+import io.e3fx.app.page.Freshness;
+import io.e3fx.app.page.ShownTree;
 import io.e3fx.app.session.EventOrder;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
@@ -31,7 +33,7 @@ import javafx.util.Subscription;
  * Provides the visible lines of the key tree, and updates them when directories are loaded, changed, expanded or
  * collapsed. Confined to the FX thread.
  */
-public final class KeyTreeViewModel {
+public final class KeyTreeViewModel implements ShownTree {
 
     /** Is notified when a key changes, or when the children of a directory change. */
     public interface Listener {
@@ -143,12 +145,12 @@ public final class KeyTreeViewModel {
         List.copyOf(listeners).forEach(listener -> listener.changed(Set.of(), Set.of()));
     }
 
-    /** The connection's start directory, which the watch covers. */
+    @Override
     public TreePath top() {
         return top;
     }
 
-    /** The directory in the tree's first line: {@link #top}, unless the user wants to see only a part of it. */
+    @Override
     public ReadOnlyObjectProperty<TreePath> viewTopProperty() {
         return viewTop.getReadOnlyProperty();
     }
@@ -180,12 +182,12 @@ public final class KeyTreeViewModel {
         return lines.getReadOnlyProperty();
     }
 
-    /** The path that is shown beside the tree. It need not be selected. */
+    @Override
     public ReadOnlyObjectProperty<Optional<TreePath>> shownProperty() {
         return selection.shownProperty();
     }
 
-    /** The most recently selected row of a table, or else the shown path. Commands such as History refer to it. */
+    @Override
     public ReadOnlyObjectProperty<Optional<TreePath>> selectedProperty() {
         return selection.selectedProperty();
     }
@@ -196,6 +198,7 @@ public final class KeyTreeViewModel {
     }
 
     /** Returns the selected paths that a command acts on; see {@link TreeSelection#targets}. */
+    @Override
     public List<TreePath> selectedKeys() {
         return selection.targets();
     }
@@ -233,7 +236,7 @@ public final class KeyTreeViewModel {
         return () -> listeners.remove(listener);
     }
 
-    /** Whether the path is a directory, according to the entries loaded so far. */
+    @Override
     public boolean isDirectory(TreePath path) {
         return path.equals(top) || entry(path).map(TreeEntry::isDirectory).orElseGet(() -> path.equals(viewTop.get()));
     }
@@ -259,6 +262,7 @@ public final class KeyTreeViewModel {
      * Selects a path and expands its ancestors. Hidden v2 entries along the path are polled from now on, because the
      * watch does not report them.
      */
+    @Override
     public void reveal(TreePath key) {
         if (key.isAtOrBelow(top) && !isInView(key)) {
             // A directory that has no line would be selected invisibly.
@@ -269,7 +273,7 @@ public final class KeyTreeViewModel {
         select(Optional.of(key));
     }
 
-    /** Like {@link #reveal}, but never selects a directory. It is for navigation in which the user picks no row. */
+    @Override
     public void display(TreePath path) {
         openAncestors(path);
         selection.display(path);

@@ -2,6 +2,7 @@ package io.e3fx.app.shell.workspace;
 
 import static java.util.function.Predicate.not;
 
+import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.keys.tabs.RestoredDrafts;
 import io.e3fx.app.keys.tabs.RestoredTabs;
 import io.e3fx.app.keys.tree.Browsing;
@@ -34,8 +35,9 @@ final class ClusterIdentification {
     }
 
     /** Restores a page's saved drafts, marks, expanded directories, columns and tabs, and keeps saving them until unsubscribed. */
-    static Subscription restore(Page page, Banners banners, ClusterViewModel cluster, SettingsStore settingsStore) {
-        RestoredDrafts drafts = new RestoredDrafts(page, banners);
+    static Subscription restore(
+            Page page, Banners banners, ClusterViewModel cluster, Drafts stored, SettingsStore settingsStore) {
+        RestoredDrafts drafts = new RestoredDrafts(page, banners, stored, cluster.editor());
         RestoredTabs keys = new RestoredTabs(
                 cluster.tabs(), cluster.access(), page.context().background());
         ClusterIdentification identification = new ClusterIdentification(cluster, storageId -> {

@@ -13,12 +13,14 @@ import io.e3fx.app.keys.tabs.KeyTabsViewModel;
 import io.e3fx.app.keys.tabs.TabsSync;
 import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
+import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.local.LocalMembers;
 import io.e3fx.app.local.LocalViewModel;
 import io.e3fx.app.local.experiments.ExperimentsViewModel;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.MarkedKeys;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.page.SelectedKeys;
 import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.KeyspaceSession;
@@ -37,6 +39,7 @@ import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.FailureRank;
+import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
@@ -53,6 +56,7 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -235,6 +239,45 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     @Override
     public EditorViewModel editor() {
         return editor;
+    }
+
+    @Override
+    public boolean isSelectionInTable() {
+        return keys.selection().isInTable();
+    }
+
+    @Override
+    public boolean isKeyRowSelected() {
+        return keys.selection().isInTable()
+                && keys.selection().count() == 1
+                && keys.selectedProperty()
+                        .get()
+                        .filter(path -> !isDirectory(path))
+                        .isPresent();
+    }
+
+    @Override
+    public SelectedKeys selection() {
+        List<TreePath> paths = keys.selectedKeys();
+        Map<TreePath, Long> revisions = keys.selection().modRevisions(this::isOwn);
+        Optional<KeyNode> open = openKey();
+        open.ifPresent(key -> revisions.put(key.path().asPlainPath(), key.modRevision()));
+        if (paths.isEmpty() && open.isPresent()) {
+            // A v3 key can have keys below it, which the editor does not show.
+            TreePath path = open.get().path();
+            paths = List.of(access().revisions().isPresent() ? path.asOwnKey() : path);
+        }
+        return new SelectedKeys(this, source(), paths, revisions);
+    }
+
+    @Override
+    public Optional<KeyCount> countBelow(TreePath directory) {
+        return keys.counts().of(TreeEntry.directory(directory, 0));
+    }
+
+    @Override
+    public Subscription onTreeChange(Runnable listener) {
+        return keys.subscribe((_, _) -> listener.run());
     }
 
     @Override

@@ -16,7 +16,6 @@ import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands;
 import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.changes.ChangeIntent;
 import io.e3fx.app.session.changes.ChangeKind;
@@ -39,20 +38,25 @@ import javafx.scene.layout.BorderPane;
 final class KeyCommands implements EditorActions, DirectoryView.Actions {
 
     private final Page page;
-    private final ShownCluster cluster;
+    private final ClusterViewModel cluster;
     private final SearchTool search;
     private final OperationCommands operations;
     private final Optional<HistoryCommands> history;
     private final WritePermissions permissions;
     private Runnable focusValue = () -> {};
 
-    KeyCommands(Page page, OperationCommands operations, SearchTool search, WritePermissions permissions) {
+    KeyCommands(
+            Page page,
+            ClusterViewModel cluster,
+            OperationCommands operations,
+            SearchTool search,
+            WritePermissions permissions) {
         this.permissions = permissions;
         this.search = search;
         this.page = page;
-        this.cluster = page.cluster();
+        this.cluster = cluster;
         this.operations = operations;
-        history = cluster.session().past().map(_ -> new HistoryCommands(page, operations));
+        history = cluster.session().past().map(_ -> new HistoryCommands(page, cluster.keys(), operations));
     }
 
     /** Registers the commands. {@code focusValue} focuses the editor, which is built after these commands. */
@@ -60,7 +64,7 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
         this.focusValue = focusValue;
         history.ifPresent(commands -> commands.register(table, keysPage, follow));
         new CopyCommands(page).register(table);
-        SaveAllDialog.register(table, page, operations);
+        SaveAllDialog.register(table, page, cluster.editor(), operations);
         table.on(AppCommand.NEW_KEY, () -> newKey(cluster.selectedDirectory()))
                 .on(AppCommand.NEW_IN_ORDER, () -> create(NewNodeDialog.Kind.IN_ORDER, cluster.selectedDirectory()))
                 .on(AppCommand.DUPLICATE, this::duplicate)

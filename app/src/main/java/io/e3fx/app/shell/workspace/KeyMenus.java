@@ -5,7 +5,6 @@ import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CopyCommands.CopyAs;
 import io.e3fx.app.page.CopyCommands.Menus;
-import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Shortcuts;
@@ -22,7 +21,7 @@ import javafx.scene.control.MenuItem;
  * The content of one context menu of keys. It lists what is common for its subject; the menu bar has the rest. Commands
  * that the tab does not offer are hidden. Confined to the FX thread.
  */
-record KeyMenus(ShownCluster cluster, MenuItems factory, Actions actions, Texts texts) {
+record KeyMenus(ClusterViewModel cluster, MenuItems factory, Actions actions, Texts texts) {
 
     enum Subject {
         KEY,

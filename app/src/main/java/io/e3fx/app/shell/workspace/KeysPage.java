@@ -77,9 +77,9 @@ final class KeysPage implements AutoCloseable {
         this.panes = panes;
         this.frame = frame;
         PageContext context = page.context();
-        operations = new OperationCommands(page, cluster.changes(), cluster.tasks());
-        search = new SearchTool(page, commands, operations, cluster.bookmarks());
-        keyCommands = new KeyCommands(page, operations, search, permissions);
+        operations = new OperationCommands(page, cluster.keys(), cluster.changes(), cluster.tasks());
+        search = new SearchTool(page, cluster.keys(), cluster.editor(), commands, operations, cluster.bookmarks());
+        keyCommands = new KeyCommands(page, cluster, operations, search, permissions);
         // Reading a member's local data needs no quorum, but the login and the role lookup do. So report NO_QUORUM as a
         // login problem.
         memberData = new MemberDataViewModel(
@@ -90,7 +90,7 @@ final class KeysPage implements AutoCloseable {
                                 ? page.text("stale.memberData.needsLogin")
                                 : page.describe(problem)));
         outage = new OutageView(page, cluster, memberData, panes::follow, () -> commands.run(AppCommand.REFRESH));
-        tabs = new TabCommands(page, cluster.tabs());
+        tabs = new TabCommands(page, cluster.keys(), cluster.tabs());
         center = new CenterPane(
                 cluster,
                 tabs.view(),
@@ -204,7 +204,7 @@ final class KeysPage implements AutoCloseable {
                 .on(AppCommand.FOCUS_TREE, this::focusKeys)
                 .on(AppCommand.FOCUS_EDITOR, center::focusValue)
                 .on(AppCommand.FOCUS_TOOLS, this::focusTools);
-        return new TypeAhead(page, center.editor(), search);
+        return new TypeAhead(page, cluster.editor(), center.editor(), search);
     }
 
     private void loadValue() {

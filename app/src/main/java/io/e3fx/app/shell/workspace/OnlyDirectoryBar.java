@@ -6,7 +6,6 @@ import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.PaletteAction;
-import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
@@ -23,14 +22,15 @@ import javafx.scene.layout.HBox;
 /** Runs {@link AppCommand#SHOW_ONLY}. While the tree shows only one directory, names it and offers the way back. */
 final class OnlyDirectoryBar extends HBox {
 
-    private final ShownCluster cluster;
+    private final ClusterViewModel cluster;
     private final KeyTreeViewModel keys;
     private final CommandTable commands;
     private final SearchTool search;
     private final BooleanProperty isChecked = new SimpleBooleanProperty();
     private final BooleanProperty isEnabled = new SimpleBooleanProperty();
 
-    OnlyDirectoryBar(ShownCluster cluster, CommandTable commands, SearchTool search, Texts texts, Subscriptions scope) {
+    OnlyDirectoryBar(
+            ClusterViewModel cluster, CommandTable commands, SearchTool search, Texts texts, Subscriptions scope) {
         this.cluster = cluster;
         this.keys = cluster.keys();
         this.commands = commands;

@@ -1,5 +1,6 @@
 package io.e3fx.app.shell.workspace;
 
+import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.page.CopyDestination;
 import io.e3fx.app.page.PageHost;
 import io.e3fx.app.page.ShownCluster;
@@ -17,6 +18,9 @@ public interface PagesHost extends PageHost {
 
     /** Removes the buttons from the tab's toasts, because a page that they may act on has closed. */
     void withdrawActions();
+
+    /** The unsaved edits of all tabs. */
+    Drafts drafts();
 
     /** The cut or copied keys, which all tabs share. */
     TreeClipboard clipboard();

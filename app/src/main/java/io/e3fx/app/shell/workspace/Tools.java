@@ -34,7 +34,11 @@ import java.util.Optional;
 public final class Tools {
 
     private static final List<Feature<ClusterViewModel>> ALL = List.of(
-            ChangesTool.feature(ClusterViewModel::changes, ClusterViewModel::tasks, of -> of.tabs()::open),
+            ChangesTool.feature(
+                    ClusterViewModel::changes,
+                    ClusterViewModel::tasks,
+                    ClusterViewModel::editor,
+                    of -> of.tabs()::open),
             EventsTool.feature(ClusterViewModel::changes, ClusterViewModel::watched),
             RequestsTool.feature(
                     ClusterViewModel::access,
@@ -57,6 +61,7 @@ public final class Tools {
             ImportExportTool.feature(
                     ClusterViewModel::changes,
                     ClusterViewModel::tasks,
+                    ClusterViewModel::keys,
                     of -> of.members().clusterProperty().get()));
 
     private Tools() {}

@@ -10,7 +10,6 @@ import io.e3fx.app.keys.search.Hit;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
-import io.e3fx.app.page.ShownCluster;
 import io.e3fx.app.shell.workspace.KeyMenus.Subject;
 import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.app.ui.Nodes;
@@ -50,7 +49,7 @@ final class TreeMenu {
     private static final KeyCombination PASTE = new KeyCodeCombination(KeyCode.V, KeyCombination.SHORTCUT_DOWN);
     private static final KeyCombination MENU = new KeyCodeCombination(KeyCode.F10, KeyCombination.SHIFT_DOWN);
 
-    private final ShownCluster cluster;
+    private final ClusterViewModel cluster;
     private final OperationCommands operations;
     private final KeyTreeViewModel model;
     private final CommandTable commands;
@@ -66,7 +65,7 @@ final class TreeMenu {
 
     TreeMenu(
             KeyTreeView tree,
-            ShownCluster cluster,
+            ClusterViewModel cluster,
             CommandTable commands,
             OperationCommands operations,
             TreeClipboard clipboard,

@@ -2,6 +2,7 @@ package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.keys.editor.EditorView;
+import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Dialogs;
@@ -30,11 +31,11 @@ final class TypeAhead {
     private final SearchTool search;
     private final List<Input> inputs = new ArrayList<>();
 
-    TypeAhead(Page page, EditorView editor, SearchTool search) {
+    TypeAhead(Page page, EditorViewModel model, EditorView editor, SearchTool search) {
         this.search = search;
         this.page = page;
         this.editor = editor;
-        page.cluster().editor().setOnLoaded(this::replay);
+        model.setOnLoaded(this::replay);
         page.scope().watch(page.cluster().editor().stateProperty(), _ -> {
             if (isLoading()) {
                 cancel();

@@ -114,7 +114,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         Workspace workspace = new Workspace(cluster, counts, settingsStore, host);
         workspace.layOut(host);
         workspace.register(host);
-        workspace.followCluster();
+        workspace.followCluster(host);
         if (!workspace.isWaiting()) {
             cluster.start();
         }
@@ -165,13 +165,13 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         safeguard().register(commands);
     }
 
-    private void followCluster() {
+    private void followCluster(PagesHost host) {
         keysPage.follow(permissions);
         subscriptions.add(permissions.follow());
         subscriptions.add(production.follow());
         subscriptions.add(MemberRecording.follow(page, cluster.members().clusterProperty(), settingsStore));
         subscriptions.watch(safeguard().markedProperty(), isMarked -> pseudoClassStateChanged(PRODUCTION, isMarked));
-        subscriptions.add(ClusterIdentification.restore(page, banners(), cluster, settingsStore));
+        subscriptions.add(ClusterIdentification.restore(page, banners(), cluster, host.drafts(), settingsStore));
         commands.denyAllWhen(visibleProperty()
                 .map(isShown -> isShown ? Optional.empty() : Optional.of(texts.get("local.notReady"))));
     }

@@ -6,7 +6,6 @@ import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.cluster.model.JudgedCluster.Condition;
 import io.e3fx.app.cluster.model.JudgedCluster.Node;
 import io.e3fx.app.cluster.timeline.TimelineViewModel;
-import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.Keyspaces;
 import io.e3fx.app.session.changes.ChangeLogs;
@@ -54,7 +53,6 @@ final class ViewsRun implements AutoCloseable {
                 texts,
                 new FailureMessages(texts),
                 connection.environment(),
-                new Drafts(folder, background),
                 new JournalFolder(folder),
                 new ChangeLogs(folder, Runnable::run),
                 new ValueChoices());

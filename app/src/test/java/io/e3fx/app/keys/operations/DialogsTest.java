@@ -3,7 +3,6 @@ package io.e3fx.app.keys.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.LayoutCheck;
-import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.changes.ChangeLogs;
 import io.e3fx.app.session.connection.ConnectionSettings;
@@ -77,7 +76,6 @@ class DialogsTest {
             texts,
             new FailureMessages(texts),
             kit.environment(),
-            new Drafts(Path.of("target", "drafts"), background),
             new JournalFolder(Path.of("target", "journal")),
             new ChangeLogs(Path.of("target", "changes"), Runnable::run),
             new ValueChoices());

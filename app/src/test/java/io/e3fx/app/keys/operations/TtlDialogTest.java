@@ -2,7 +2,6 @@ package io.e3fx.app.keys.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.changes.ChangeLogs;
 import io.e3fx.app.session.connection.FailureMessages;
@@ -46,7 +45,6 @@ class TtlDialogTest {
                 texts,
                 new FailureMessages(texts),
                 Environment.SYSTEM,
-                new Drafts(Path.of("target", "drafts"), background),
                 new JournalFolder(Path.of("target", "journal")),
                 new ChangeLogs(Path.of("target", "changes"), Runnable::run),
                 new ValueChoices());

@@ -3,7 +3,7 @@ package io.e3fx.app.keys.search;
 import io.e3fx.app.keys.search.SearchViewModel.State;
 import io.e3fx.app.keys.search.SearchViewModel.Trigger;
 import io.e3fx.app.keys.tree.TreeEntry;
-import io.e3fx.app.page.ShownCluster;
+import io.e3fx.app.shell.workspace.ClusterViewModel;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.keyspace.kubernetes.EncryptionKeys;
@@ -20,12 +20,12 @@ public final class ModelSearch {
         MAY_BE_OUTDATED
     }
 
-    private final ShownCluster cluster;
+    private final ClusterViewModel cluster;
     private final SearchViewModel model;
     private String text = "";
     private boolean isInValues;
 
-    public ModelSearch(ShownCluster cluster, Background background) {
+    public ModelSearch(ClusterViewModel cluster, Background background) {
         this.cluster = cluster;
         model = new SearchViewModel(
                 cluster::source,

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
+import io.e3fx.app.page.Freshness;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.WatchUpdate;

@@ -2,7 +2,6 @@ package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.cluster.timeline.TimelineViewModel;
-import io.e3fx.app.keys.editor.Drafts;
 import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.keys.search.ModelSearch;
 import io.e3fx.app.keys.tree.Children;
@@ -58,7 +57,6 @@ final class ModelTab implements AutoCloseable {
                 TEXTS,
                 new FailureMessages(TEXTS),
                 access.environment(),
-                new Drafts(folder, background),
                 new JournalFolder(folder),
                 new ChangeLogs(folder, Runnable::run),
                 new ValueChoices());

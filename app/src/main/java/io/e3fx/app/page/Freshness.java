@@ -1,4 +1,4 @@
-package io.e3fx.app.keys.tree;
+package io.e3fx.app.page;
 
 /** Whether the loaded directories have been reloaded since the watch last missed events. */
 public enum Freshness {

@@ -1,6 +1,7 @@
-package io.e3fx.app.page;
+package io.e3fx.app.keys.changes;
 
 import io.e3fx.app.keys.editor.DraftTransaction;
+import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.diff.DiffReport;
 
 /** Copies the diffs of drafts to the clipboard, for a review. Confined to the FX thread. */

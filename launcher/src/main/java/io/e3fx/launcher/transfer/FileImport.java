@@ -2,6 +2,7 @@ package io.e3fx.launcher.transfer;
 
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.v3.V3Client;
 import io.e3fx.keyspace.destination.PlanItem;
@@ -89,17 +90,17 @@ public final class FileImport implements AutoCloseable {
     public List<Key> leftoverKeys() throws EtcdException, InterruptedException {
         Differences differences = differences();
         return LazyList.of(
-                differences.rows(KeyDifference.Kind.ONLY_IN_TARGET).stream(),
-                row -> differences.get(row).key());
+                differences.leftoverRows().stream(), row -> differences.get(row).key());
     }
 
     /** Rejects a file that would mix the items of a list, and a dump without values that would empty a key. */
     public void requireSafe() throws EtcdException, InterruptedException, InvalidFileException {
-        List<Key> leftovers = leftoverKeys();
+        Differences differences = differences();
+        List<KeyDifference> leftovers = LazyList.of(differences.leftoverRows().stream(), differences::get);
         if (!leftovers.isEmpty() && !replacesLists) {
             String names = leftovers.stream()
                     .limit(Losses.MAX_NAMES)
-                    .map(key -> key.bytes().toString())
+                    .map(FileImport::name)
                     .collect(Collectors.joining(", ", "", leftovers.size() > Losses.MAX_NAMES ? ", \u2026" : ""));
             throw new InvalidFileException(InvalidFileException.Fault.LEFTOVER_KEYS, leftovers.size(), names);
         }
@@ -110,6 +111,11 @@ public final class FileImport implements AutoCloseable {
                     rows.cardinality(),
                     plan().puts().get(rows.nextSetBit(0)).target().bytes());
         }
+    }
+
+    private static String name(KeyDifference leftover) {
+        boolean isLeased = leftover.current().filter(KeyEntry::expires).isPresent();
+        return leftover.key().bytes() + (isLeased ? " (has a lease)" : "");
     }
 
     private Plan plan() throws EtcdException, InterruptedException {

@@ -293,9 +293,16 @@ public final class Differences implements AutoCloseable {
         return plan.only(selected, deletes(deleted));
     }
 
-    /** Returns the plan that applies all differences. It still lists the identical and the blocked keys. */
+    /** Returns the plan that applies all puts, and replaces the lists. It still lists the identical and the blocked keys. */
     public Plan planOfAll() {
-        return plan.overwriting(deletes(rows(Kind.ONLY_IN_TARGET)));
+        return plan.overwriting(deletes(leftoverRows()));
+    }
+
+    /** Returns the keys that the replaced lists have only at the destination. */
+    public BitSet leftoverRows() {
+        BitSet rows = rows(Kind.ONLY_IN_TARGET);
+        rows.and(listRows.all());
+        return rows;
     }
 
     private PlannedDeletes deletes(BitSet deleted) {
@@ -305,7 +312,8 @@ public final class Differences implements AutoCloseable {
         Growth growth = Growth.ofDeletes(
                 deleted.cardinality(),
                 extras.keyBytes() / Math.max(1, extras.keys().size()));
-        return new PlannedDeletes(deletes, deleted.cardinality(), 0, Optional.empty(), growth, false);
+        return new PlannedDeletes(
+                deletes, deleted.cardinality(), 0, Optional.empty(), growth, false, listRows.listsOf(deleted));
     }
 
     /** Releases the files, which all plans of this comparison share. Blocks. */

@@ -203,6 +203,10 @@ public final class Plan implements AutoCloseable {
         return (BitSet) modifiedRows.clone();
     }
 
+    List<ReplacedList> replacedLists() {
+        return deletes.lists();
+    }
+
     boolean forcesOneTransaction() {
         return deletes.forcesOneTransaction();
     }

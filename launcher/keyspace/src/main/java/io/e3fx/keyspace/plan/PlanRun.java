@@ -2,6 +2,7 @@ package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
@@ -38,6 +39,10 @@ public record PlanRun(Destination destination, Plan plan, OperationLimits limits
 
         MutationTask task = new MutationTask(destination.keys(), monitor, limits.requestsInFlight());
 
+        if (!areListsUnchanged(task)) {
+            task.stop();
+            return task.report();
+        }
         for (PlanItem<KeyEntry> item : plan.leftPuts()) {
             task.skip(
                     isMove()
@@ -59,6 +64,29 @@ public record PlanRun(Destination destination, Plan plan, OperationLimits limits
             deleteWithoutTransactions(task);
         }
         return task.report();
+    }
+
+    /** The guard of a write protects only its own key, so the other writes of its list would still be applied. */
+    private boolean areListsUnchanged(MutationTask task) {
+        for (ReplacedList list : plan.replacedLists()) {
+            try {
+                Optional<KeyEntry> newer = list.newerKey(destination.keys());
+                if (newer.isPresent()) {
+                    task.skip(TaskFailure.conflict(newer.get().key(), Optional.empty(), Optional.of(newer.get())));
+                    return false;
+                }
+            } catch (EtcdException failure) {
+                task.skip(TaskFailure.rejected(new Key(list.prefix()), failure));
+                return false;
+            } catch (InterruptedException _) {
+                task.interrupted();
+                return false;
+            }
+            if (task.shouldStop()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void log(LoggedRun run, MutationTask task) throws EtcdException, InterruptedException {

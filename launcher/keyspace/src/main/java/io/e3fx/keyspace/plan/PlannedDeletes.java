@@ -14,6 +14,7 @@ import java.util.function.Supplier;
  * @param count the number of keys that they remove; absent until they have been counted
  * @param growth the space that their tombstones take; none until they have been listed
  * @param forcesOneTransaction whether the user wants even large directories deleted atomically
+ * @param lists those that the deletes shorten, which must not have changed since the preview
  */
 public record PlannedDeletes(
         Supplier<List<Write>> writes,
@@ -21,7 +22,8 @@ public record PlannedDeletes(
         int prefixCount,
         Optional<DeleteCount> count,
         Growth growth,
-        boolean forcesOneTransaction) {
+        boolean forcesOneTransaction,
+        List<ReplacedList> lists) {
     static final PlannedDeletes NONE = of(List.of());
 
     static PlannedDeletes of(List<Write> deletes) {
@@ -29,11 +31,11 @@ public record PlannedDeletes(
         int prefixes = (int)
                 writes.stream().filter(Write.DeletePrefix.class::isInstance).count();
         return new PlannedDeletes(
-                () -> writes, writes.size() - prefixes, prefixes, Optional.empty(), Growth.NONE, false);
+                () -> writes, writes.size() - prefixes, prefixes, Optional.empty(), Growth.NONE, false, List.of());
     }
 
     PlannedDeletes inOneTransaction() {
-        return new PlannedDeletes(writes, keyCount, prefixCount, count, growth, true);
+        return new PlannedDeletes(writes, keyCount, prefixCount, count, growth, true, lists);
     }
 
     KeyTally tally() {

@@ -122,7 +122,8 @@ public final class DeletePreview implements AutoCloseable {
                             prefixCount,
                             Optional.of(count),
                             growth,
-                            false),
+                            false,
+                            List.of()),
                     List.of(),
                     files);
         }
@@ -135,7 +136,8 @@ public final class DeletePreview implements AutoCloseable {
                 .filter(Write::isGuarded)
                 .toList();
         return Plan.deleting(
-                new PlannedDeletes(() -> writes(whole, kept), singles, whole.cardinality(), rest, growth, false),
+                new PlannedDeletes(
+                        () -> writes(whole, kept), singles, whole.cardinality(), rest, growth, false, List.of()),
                 emptied,
                 files);
     }
@@ -164,7 +166,13 @@ public final class DeletePreview implements AutoCloseable {
         DeleteCount rest = new DeleteCount.Exact(selected.size(), subdirectories, all.fitsHistory());
         return Plan.deleting(
                 new PlannedDeletes(
-                        () -> writes, selected.size(), removals.size(), Optional.of(rest), Growth.NONE, false),
+                        () -> writes,
+                        selected.size(),
+                        removals.size(),
+                        Optional.of(rest),
+                        Growth.NONE,
+                        false,
+                        List.of()),
                 List.of(),
                 files);
     }

@@ -20,6 +20,7 @@ import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.TestKit;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -29,6 +30,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
@@ -63,6 +65,40 @@ class ListModelTest {
         assertThat(heldBackCount).as("the lists that were not written").isBetween(SEEDS / 10, SEEDS * 3 / 2);
     }
 
+    @ParameterizedTest
+    @CsvSource({"V3, 0/admin", "V3, 0/name", "V3, 1/admin", "V2, 0/admin", "V2, 1/admin"})
+    void writeAfterThePreviewKeepsTheWholeList(ApiVersion api, String written) throws Exception {
+        keys.use(api);
+        Map<String, String> users =
+                new TreeMap<>(Map.of("/l/users/0/name", "alice", "/l/users/0/admin", "true", "/l/users/1/name", "bob"));
+        users.forEach(keys::put);
+        users.put("/l/users/" + written, "new");
+
+        importText(
+                "users: [{name: bob}, {name: carol}]",
+                "/l",
+                true,
+                new Random(1),
+                () -> keys.put("/l/users/" + written, "new"));
+
+        assertThat(stored("/l/users")).isEqualTo(users);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, 0", "b, 1"})
+    void leasedKeyIsLeftOverOnlyInAChangedList(String item, int leftoverCount) {
+        keys.put("/l/jobs/0", "a");
+        keys.put("/l/jobs/1", "lock", Duration.ofMinutes(1));
+
+        int found = kit.clock().call(() -> {
+            try (Differences differences = compare("jobs: [" + item + "]", "/l", Scope.SOURCE_ONLY)) {
+                return differences.leftoverRows().cardinality();
+            }
+        });
+
+        assertThat(found).isEqualTo(leftoverCount);
+    }
+
     /** Returns the number of lists that differ from the file afterwards. */
     private int check(String directory, Random random) throws Exception {
         for (String list : LISTS) {
@@ -83,7 +119,7 @@ class ListModelTest {
         String yaml = new Dump(DumpSettings.builder().build()).dumpToString(file);
 
         boolean selectsAll = random.nextInt(3) == 0;
-        importText(yaml, directory, selectsAll, random);
+        importText(yaml, directory, selectsAll, random, () -> {});
 
         int heldBackCount = 0;
         for (String list : LISTS) {
@@ -110,23 +146,17 @@ class ListModelTest {
     }
 
     /** Applies the default selection, and all or some of the other rows in lists. */
-    private void importText(String yaml, String directory, boolean selectsAll, Random random) {
+    private void importText(String yaml, String directory, boolean selectsAll, Random random, Runnable afterPreview) {
         Scope scope = random.nextBoolean() ? Scope.BOTH : Scope.SOURCE_ONLY;
         var _ = kit.clock().call(() -> {
-            try (Differences found = new TreePlanner(keys, OperationLimits.defaults(), kit.clock())
-                    .compareFile(
-                            new ImportSource.Text(yaml, FileFormat.YAML),
-                            ReadOptions.DEFAULT,
-                            new KeyNaming(keys.api() == ApiVersion.V2, '/'),
-                            directory,
-                            Plan.Kind.FROM_FILE,
-                            scope)) {
+            try (Differences found = compare(yaml, directory, scope)) {
                 BitSet cleared = found.optionalRows();
                 found.optionalRows().stream()
                         .filter(row -> !found.get(row).key().toString().endsWith("/other"))
                         .filter(_ -> selectsAll || random.nextBoolean())
                         .forEach(cleared::clear);
                 Plan plan = found.planWithout(cleared);
+                afterPreview.run();
                 return new PlanRun(TreePlanner.destination(keys), plan, OperationLimits.defaults(), kit.clock())
                         .run(new Job.Monitor() {
                             @Override
@@ -139,6 +169,17 @@ class ListModelTest {
                         });
             }
         });
+    }
+
+    private Differences compare(String yaml, String directory, Scope scope) throws Exception {
+        return new TreePlanner(keys, OperationLimits.defaults(), kit.clock())
+                .compareFile(
+                        new ImportSource.Text(yaml, FileFormat.YAML),
+                        ReadOptions.DEFAULT,
+                        new KeyNaming(keys.api() == ApiVersion.V2, '/'),
+                        directory,
+                        Plan.Kind.FROM_FILE,
+                        scope);
     }
 
     private Map<String, String> stored(String list) throws Exception {

@@ -28,6 +28,8 @@ class KeyFormatTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             a           | server:~  port: 80~data:~  pool: 8 | server:~  port: 80~data：~  pool: 8       | YAML
             a           | server:~  port: 80                 | server:~  port：80                        | YAML
+            a           | port: 80~host: a                   | port：80~host：a                          | YAML
+            a.yaml      | ``                                 | port：80                                  | YAML
             a           | a: 1~b: 2                          | a: 1~b:~\u00a0 c: 2                       | YAML
             a           | a: 1~b: 2                          | a: 1~b:~\u3000c: 2                        | YAML
             a           | a: 1~b:~- c                        | a: 1~b:~- c~ \u00a0- d                    | YAML

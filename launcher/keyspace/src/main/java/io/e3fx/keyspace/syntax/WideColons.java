@@ -3,13 +3,14 @@ package io.e3fx.keyspace.syntax;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.events.DocumentStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 
 /**
- * Finds the first YAML entry whose name is followed by a full-width colon. If it is the only one of its section, it parses as
- * that section's text. An item of a list may be such a text. Not thread-safe.
+ * Finds the first YAML entry whose name is followed by a full-width colon. If its section or document has no ordinary
+ * entry, it parses as text. An item of a list may be such a text. Not thread-safe.
  */
 final class WideColons {
 
@@ -22,6 +23,11 @@ final class WideColons {
     private Optional<FormatCheck> first = Optional.empty();
 
     void accept(Event event) {
+        if (event instanceof DocumentStartEvent) {
+            nameLine = -1;
+            nameColumn = -1;
+            return;
+        }
         if (!(event instanceof ScalarEvent scalar) || !scalar.isPlain()) {
             nameLine = Integer.MAX_VALUE;
             return;

@@ -219,7 +219,9 @@ public abstract class LineFlow<C extends Region> extends Region {
             if (isShown) {
                 fill(cell, index);
                 attach(cell);
-                cell.resizeRelocate(0, Math.floor(index * lineHeight - top), Math.max(0, width), lineHeight);
+                cell.resize(Math.max(0, width), lineHeight);
+                // Relocating a cell would have all ancestors laid out again in the next frame.
+                cell.setTranslateY(Math.floor(index * lineHeight - top));
             }
         }
     }

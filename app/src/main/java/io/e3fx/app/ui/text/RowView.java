@@ -4,7 +4,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.text.RowContent.Run;
 import java.util.List;
 import java.util.Optional;
-import javafx.css.PseudoClass;
+import java.util.function.Function;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.layout.Pane;
@@ -14,6 +14,7 @@ import javafx.scene.shape.Path;
 import javafx.scene.shape.PathElement;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One visible row: the line number and the text, with the selection and search matches highlighted. Confined to the FX
@@ -24,6 +25,7 @@ final class RowView extends Pane {
     /** Wider than any row, so that the {@code TextFlow} never wraps on its own. */
     private static final double NEVER_WRAPS = 1_000_000;
 
+    private final Function<Optional<String>, Text> samples;
     private final Text number = new Text();
     private final Path found = new Path();
     private final Path current = new Path();
@@ -36,7 +38,9 @@ final class RowView extends Pane {
     private int rowOffset;
     private int length;
 
-    RowView() {
+    /** Creates a row whose runs look like the styled node that {@code samples} returns for their pseudo-class. */
+    RowView(Function<Optional<String>, Text> samples) {
+        this.samples = samples;
         number.getStyleClass().addAll("text", "line-number");
         found.getStyleClass().add("found");
         current.getStyleClass().add("found-current");
@@ -180,7 +184,7 @@ final class RowView extends Pane {
             Nodes.show(text, isUsed);
             text.setText(isUsed ? runs.get(index).text() : "");
             if (isUsed) {
-                needsStyling |= text.restyle(runs.get(index).pseudoClass());
+                text.restyle(samples.apply(runs.get(index).pseudoClass()));
             }
         }
         if (needsStyling) {
@@ -189,23 +193,21 @@ final class RowView extends Pane {
         }
     }
 
-    /** A run's style is a pseudo-class, because JavaFX matches all selectors again when a style class changes. */
+    /** Copies its style from a sample. A change of CSS state during layout would make JavaFX repaint the whole window. */
     private static final class RunText extends Text {
-        private Optional<String> pseudoClass = Optional.empty();
+        private @Nullable Text style;
 
         RunText() {
             getStyleClass().add("text");
         }
 
-        /** Returns whether the style has changed. */
-        boolean restyle(Optional<String> next) {
-            if (next.equals(pseudoClass)) {
-                return false;
+        void restyle(Text sample) {
+            if (!sample.equals(style)) {
+                style = sample;
+                fillProperty().bind(sample.fillProperty());
+                fontProperty().bind(sample.fontProperty());
+                underlineProperty().bind(sample.underlineProperty());
             }
-            pseudoClass.ifPresent(name -> pseudoClassStateChanged(PseudoClass.getPseudoClass(name), false));
-            next.ifPresent(name -> pseudoClassStateChanged(PseudoClass.getPseudoClass(name), true));
-            pseudoClass = next;
-            return true;
         }
     }
 }

@@ -2,12 +2,16 @@ package io.e3fx.app.ui.text;
 
 import io.e3fx.app.ui.NextFrame;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import javafx.css.PseudoClass;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.layout.Pane;
 import javafx.scene.shape.Rectangle;
+import javafx.scene.text.Text;
 
 /** Renders the visible rows of a text with syntax colours, highlights and the cursor. Confined to the FX thread. */
 final class TextPage extends Pane {
@@ -50,6 +54,7 @@ final class TextPage extends Pane {
     private final Rectangle caretLine = new Rectangle();
     private final Rectangle caret = new Rectangle();
     private final List<RowView> pool = new ArrayList<>();
+    private final Map<Optional<String>, Text> samples = new HashMap<>();
     private final CursorBlink blink = new CursorBlink(caret);
     private final NextFrame colouring;
     private Spans colours = Spans.none();
@@ -158,10 +163,24 @@ final class TextPage extends Pane {
     /** Grows the pool of row views to at least this size. */
     private void growPool(int needed) {
         while (pool.size() < needed) {
-            RowView view = new RowView();
+            RowView view = new RowView(this::sample);
             pool.add(view);
             getChildren().add(pool.size(), view);
         }
+    }
+
+    /** Returns a hidden node that CSS styles for the pseudo-class. */
+    private Text sample(Optional<String> pseudoClass) {
+        return samples.computeIfAbsent(pseudoClass, _ -> {
+            Text sample = new Text();
+            sample.getStyleClass().add("text");
+            pseudoClass.ifPresent(name -> sample.pseudoClassStateChanged(PseudoClass.getPseudoClass(name), true));
+            sample.setVisible(false);
+            sample.setManaged(false);
+            getChildren().add(sample);
+            sample.applyCss();
+            return sample;
+        });
     }
 
     private void markFound(RowView view, Viewport viewport, int row) {

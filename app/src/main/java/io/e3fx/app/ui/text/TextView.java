@@ -233,6 +233,12 @@ public final class TextView extends Region {
         }
     }
 
+    /** Marks only this view for layout, because its preferred size never changes. */
+    @Override
+    public void requestLayout() {
+        setNeedsLayout(true);
+    }
+
     @Override
     protected double computePrefWidth(double height) {
         return 480;

@@ -173,7 +173,7 @@ class AllLevelsWindowTest extends EditorWindow {
         return ((ChildTable) node("#directory-table"))
                 .cells().stream()
                         .filter(Driver::isShown)
-                        .sorted(Comparator.comparingDouble(Node::getLayoutY))
+                        .sorted(Comparator.comparingDouble(Node::getTranslateY))
                         .toList();
     }
 

@@ -230,7 +230,7 @@ class LinesPaneTest {
     private List<String> shown() {
         FxExtension.flush();
         return lines.cells().stream()
-                .filter(cell -> cell.getLayoutY() > -20 && cell.getLayoutY() < HEIGHT - 8)
+                .filter(cell -> cell.getTranslateY() > -20 && cell.getTranslateY() < HEIGHT - 8)
                 .sorted((one, other) -> Integer.compare(one.index(), other.index()))
                 .flatMap(cell -> cell.line().stream())
                 .map(TreeLine::id)

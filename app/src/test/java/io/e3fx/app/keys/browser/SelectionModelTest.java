@@ -290,7 +290,7 @@ class SelectionModelTest extends KitWindow {
             return Stream.of(query.split(", "))
                     .flatMap(part -> driver.workspace().lookupAll(part).stream()
                             .filter(Driver::isShown)
-                            .sorted(Comparator.comparingDouble(Node::getLayoutY)))
+                            .sorted(Comparator.comparingDouble(Node::getTranslateY)))
                     .toList();
         });
     }

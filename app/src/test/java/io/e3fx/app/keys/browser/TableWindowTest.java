@@ -299,7 +299,7 @@ class TableWindowTest extends EditorWindow {
     private List<String> names() {
         return node("#directory-table").lookupAll(".child-name").stream()
                 .filter(Driver::isShown)
-                .sorted(Comparator.comparingDouble(name -> name.getParent().getLayoutY()))
+                .sorted(Comparator.comparingDouble(name -> name.getParent().getTranslateY()))
                 .map(name -> ((Label) name).getText())
                 .toList();
     }

@@ -137,7 +137,7 @@ class TwoAtOnceTasksTest extends EditorWindow {
         driver.press(KeyCode.ENTER);
         put("/db/password", "theirs");
 
-        driver.expect("the reason", () -> driver.showsPartly("Nothing was saved. /db/password has changed"));
+        driver.expect("the reason", () -> driver.showsPartly("cannot be saved yet. /db/password has changed"));
         assertThat(driver.shows("Save anyway")).isTrue();
         assertThat(driver.isUsable("#dialog-action")).isFalse();
         assertThat(get("/db/host")).isEqualTo("{}");

@@ -186,7 +186,9 @@ final class ChangeSide implements ComparisonSide {
 
     @Override
     public String subject(String directory) {
-        return ui.text("subject", before.revision());
+        return snapshot.filter(this::isOlder)
+                .map(page.host()::title)
+                .orElseGet(() -> ui.text("subject", before.revision()));
     }
 
     @Override

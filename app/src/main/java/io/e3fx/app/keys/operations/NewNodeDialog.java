@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
@@ -152,6 +153,9 @@ public final class NewNodeDialog extends RequestDialog {
         value.setStored(source.value().orElse(Bytes.EMPTY));
         if (source.lease() != 0) {
             ttl.setText(Lease.hexId(source.lease()));
+            Label remark = message(text("new.ttl.sourceLease"));
+            remark.visibleProperty().bind(ttl.textProperty().isEqualTo(ttl.getText()));
+            append(remark);
         } else {
             source.expiration()
                     .map(end -> Duration.between(context.clock().instant(), end))

@@ -167,7 +167,7 @@ public final class SaveAllDialog extends RequestDialog {
         return switch (result) {
             case Result.Saved(long revision) ->
                 ui.text("done", transaction.keys().size(), revision);
-            case Result.Blocked(var key, var obstacle) -> ui.text("failed", ui.text("blocked." + obstacle, key));
+            case Result.Blocked(var key, var obstacle) -> ui.text("blocked", ui.text("blocked." + obstacle, key));
             case Result.TooLarge _ -> ui.text("failed", ui.text("tooLarge"));
             case Result.Rejected(var failure) -> ui.text("failed", page.describe(failure));
             case Result.Unknown _ -> ui.text("unknown");

@@ -2,15 +2,19 @@ package io.e3fx.app;
 
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
+import io.e3fx.app.ui.Texts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.image.WritableImage;
+import javafx.scene.layout.Pane;
 import javafx.scene.robot.Robot;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
@@ -59,6 +63,23 @@ public final class Screenshots {
 
     public void take(String name) throws Exception {
         take(name, () -> {});
+    }
+
+    /** Takes screenshots without toasts, and with the pointer outside the window, so that no tooltip opens. */
+    public void takeUncovered(String name) throws Exception {
+        robot.moveTo(WIDTH + 1, HEIGHT + 1);
+        take(
+                name,
+                () -> robot.lookup(".toasts")
+                        .queryAllAs(Pane.class)
+                        .forEach(toasts -> toasts.getChildren().clear()));
+    }
+
+    /** Returns the longest part between the placeholders of a message, by which a picture can await it. */
+    public static String fixedText(String name) {
+        return Stream.of(Texts.load().get(name).split("\\{[^}]*}"))
+                .max(Comparator.comparingInt(String::length))
+                .orElseThrow();
     }
 
     /** Takes screenshots of a menu. Reopens it for each theme, because an open menu keeps its original colours. */

@@ -37,9 +37,7 @@ import io.e3fx.keyspace.undo.JournalDriver;
 import io.e3fx.launcher.cluster.owner.ClusterCommand;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Menu;
@@ -115,25 +113,50 @@ class Pictures {
         assertThat(screenshots.problems()).isEmpty();
     }
 
-    /** Takes the README's first picture. */
+    /** Takes the README's first picture, and those of a new cluster and of Home. */
     @Test
     void capturesKey() throws Exception {
+        fire("#new-local");
+        driver.await("the dialog", () -> Screenshots.windows().size() > 1);
+        screenshots.takeUncovered("local");
+        hideDialog();
         fire("#start-local");
         awaitMembers();
         loadSamples();
         put(DATABASE, value().replace("\"max\": 32", "\"max\": 64"));
         driver.openDetails();
         driver.await("the recent history", () -> driver.showsPartly("32 → 64"));
-        picture("key");
+        screenshots.takeUncovered("key");
+
+        DemoEtcd.requireFreePorts();
+        saveConnection("Production", DemoEtcd.url(1));
+        saveConnection("Staging", DemoEtcd.url(2));
+        TabPane tabs = (TabPane) node(".clusters");
+        driver.robot().interact(() -> tabs.getSelectionModel().selectFirst());
+        screenshots.takeUncovered("home");
         assertThat(screenshots.problems()).isEmpty();
     }
 
-    /** Takes the README's picture of a failover. */
+    private void saveConnection(String name, String urls) {
+        choose(AppCommand.CONNECT);
+        driver.await("the dialog", () -> Screenshots.windows().size() > 1);
+        driver.robot().interact(() -> {
+            ((TextInputControl) node("#connection-name")).setText(name);
+            ((TextInputControl) node(".dialog-pane #address")).setText(urls);
+        });
+        fire("#connection-save");
+        driver.await("the dialog is closed", () -> Screenshots.windows().size() == 1);
+    }
+
+    /** Takes the manual's pictures of a failover and of a fault. */
     @Test
     void capturesFailover() throws Exception {
         fire("#start-local");
         driver.await("started", START, () -> driver.hasWorkspace() && showsText("status.live"));
         failover();
+        driver.open("overview");
+        slowDown("etcd3");
+        screenshots.takeUncovered("faults");
         assertThat(screenshots.problems()).isEmpty();
     }
 
@@ -157,7 +180,7 @@ class Pictures {
                 "the member is up again",
                 START,
                 () -> members.clusterProperty().get().upCount() == 3);
-        picture("timeline");
+        screenshots.takeUncovered("timeline");
         driver.open("keys");
     }
 
@@ -341,7 +364,7 @@ class Pictures {
         picture("conflict");
         fire("#merge");
         driver.await("the merge", () -> driver.isUsable("#merge-result"));
-        picture("merge");
+        picture("merge-editor");
         fire("#cancel-merge");
         driver.robot().interact(() -> driver.workspace().editor().revert());
     }
@@ -378,7 +401,7 @@ class Pictures {
         driver.click("#lease");
         driver.await("its key", () -> driver.isUsable("#leases-revoke"));
         fire("#leases-keep");
-        picture("leases");
+        picture("lease");
         fire("#leases-revoke");
         driver.await("the dialog", () -> Screenshots.windows().size() > 1);
         picture("revoke");
@@ -476,13 +499,7 @@ class Pictures {
 
     /** Captures the welcome page of a returning user, with a second cluster and a saved connection. */
     private void home() throws Exception {
-        choose(AppCommand.CONNECT);
-        driver.await("the dialog", () -> Screenshots.windows().size() > 1);
-        driver.robot().interact(() -> {
-            ((TextInputControl) node("#connection-name")).setText("Staging");
-            ((TextInputControl) node(".dialog-pane #address")).setText("http://127.0.0.1:1,http://127.0.0.1:2");
-        });
-        fire("#connection-save");
+        saveConnection("Staging", "http://127.0.0.1:1,http://127.0.0.1:2");
         Workspace before = driver.workspace();
         choose(AppCommand.NEW_LOCAL);
         driver.await("the dialog", () -> Screenshots.windows().size() > 1);
@@ -502,7 +519,7 @@ class Pictures {
         hideDialog();
         TabPane tabs = (TabPane) node(".clusters");
         driver.robot().interact(() -> tabs.getSelectionModel().selectFirst());
-        picture("home");
+        picture("welcome-back");
         driver.robot().interact(() -> tabs.getSelectionModel().select(1));
         assertThat(driver.workspace()).isEqualTo(before);
     }
@@ -538,12 +555,7 @@ class Pictures {
         driver.click("#kill-etcd2");
         driver.await("etcd2 is down", () -> driver.count(".member-chip.down") == 1);
         picture("member-down");
-        driver.robot()
-                .interact(() -> driver.workspace()
-                        .members()
-                        .actions()
-                        .execute(new ClusterCommand.Slow("etcd3", Duration.ofMillis(200), Duration.ofMinutes(1))));
-        driver.await("the fault", START, () -> driver.isUsable("#heal-etcd3"));
+        slowDown("etcd3");
         picture("fault");
         run(MemberComparisonTool.OPEN);
         driver.robot().interact(() -> ((TextInputControl) node("#replicas-key")).setText("/config/checkout/currency"));
@@ -558,14 +570,17 @@ class Pictures {
         picture("stopped");
     }
 
-    /**
-     * Whether the UI shows the message with this resource bundle key. Only the longest part between placeholders is
-     * matched.
-     */
+    private void slowDown(String member) {
+        driver.robot()
+                .interact(() -> driver.workspace()
+                        .members()
+                        .actions()
+                        .execute(new ClusterCommand.Slow(member, Duration.ofMillis(200), Duration.ofMinutes(1))));
+        driver.await("the fault", START, () -> driver.isUsable("#heal-" + member));
+    }
+
     private boolean showsText(String name) {
-        return driver.showsPartly(Stream.of(texts.get(name).split("\\{[^}]*}"))
-                .max(Comparator.comparingInt(String::length))
-                .orElseThrow());
+        return driver.showsPartly(Screenshots.fixedText(name));
     }
 
     /** Selects a key or directory, and waits until it has loaded. */

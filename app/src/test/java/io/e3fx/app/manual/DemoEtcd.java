@@ -60,10 +60,6 @@ final class DemoEtcd implements AutoCloseable {
         return new V3Curl(url(1), List.of());
     }
 
-    static Path dataDirectory(Path folder, int member) {
-        return folder.resolve(name(member));
-    }
-
     @Override
     public void close() {
         processes.forEach(Process::destroyForcibly);
@@ -74,7 +70,7 @@ final class DemoEtcd implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(
                 ExternalProgram.ETCD.path(),
                 "--name=" + name(member),
-                "--data-dir=" + dataDirectory(folder, member),
+                "--data-dir=" + folder.resolve(name(member)),
                 "--listen-client-urls=" + url(member),
                 "--advertise-client-urls=" + url(member),
                 "--listen-peer-urls=" + peerUrl(member),

@@ -6,6 +6,7 @@ import static io.e3fx.testkit.ExternalProgram.ETCDCTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.Etcdctl;
+import io.e3fx.app.OneMember;
 import io.e3fx.app.ProcessDriver;
 import io.e3fx.app.Screenshots;
 import io.e3fx.app.V3Curl;
@@ -329,9 +330,10 @@ class ManualPictures {
 
     @Test
     void capturesRecoveryReport() throws Exception {
-        Path data = DemoEtcd.dataDirectory(folder, 1);
-        try (DemoEtcd etcd = DemoEtcd.start(folder)) {
-            V3Curl curl = etcd.curl();
+        Path data = folder.resolve("data");
+        // Only the recovery of a cluster's single member is exact.
+        try (OneMember etcd = OneMember.ofEtcdWithoutV2(folder).awaitReady()) {
+            V3Curl curl = new V3Curl(etcd.url(), List.of());
             for (int i = 1; i <= 12; i++) {
                 curl.put("/services/worker-" + i, "ready");
                 curl.put("/jobs/report-" + i, "done");

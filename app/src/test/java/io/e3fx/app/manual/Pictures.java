@@ -128,9 +128,8 @@ class Pictures {
         driver.await("the recent history", () -> driver.showsPartly("32 → 64"));
         screenshots.takeUncovered("key");
 
-        DemoEtcd.requireFreePorts();
-        saveConnection("Production", DemoEtcd.url(1));
-        saveConnection("Staging", DemoEtcd.url(2));
+        saveConnection("Production", "http://127.0.0.1:23790");
+        saveConnection("Staging", "http://127.0.0.1:23791");
         TabPane tabs = (TabPane) node(".clusters");
         driver.robot().interact(() -> tabs.getSelectionModel().selectFirst());
         screenshots.takeUncovered("home");

@@ -51,7 +51,9 @@ public final class EndpointsOrigin {
         if (value.startsWith(prefix)) {
             return Optional.of(new String(Base64.getUrlDecoder().decode(value.substring(prefix.length())), UTF_8));
         }
-        return Optional.empty();
+        // Release 1.6.0 wrote the directory as it is.
+        String plainPrefix = Integer.toHexString(endpoints.hashCode()) + ":";
+        return value.startsWith(plainPrefix) ? Optional.of(value.substring(plainPrefix.length())) : Optional.empty();
     }
 
     private static String prefix(String endpoints) {

@@ -87,6 +87,13 @@ class OldShellTest {
                 .matches("[\\w.-]+");
     }
 
+    @Test
+    void readsTheOriginOfRelease160() {
+        shell.put(EndpointsOrigin.VARIABLE, "%x:%s".formatted(address.toString().hashCode(), cluster.folder()));
+
+        assertRejected("etcdctl del a", 1);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "!"})
     void usesTheEndpointsIfTheHomeIsNotVisibleOrTheOriginIsInvalid(String suffix, @TempDir Path container) {

@@ -5,7 +5,6 @@ import io.e3fx.client.ClientLimits;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.v2.V2Client;
-import io.e3fx.files.AtomicFile;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -22,12 +21,11 @@ import java.util.List;
 /**
  * Records that a cluster's auth was enabled or disabled. The caller need not own the cluster. Immutable.
  *
- * <p>Four files hold that state:
+ * <p>Three files hold that state:
  * <ul>
  * <li>{@code cluster.json}: whether the cluster should have auth ({@link Security#auth})
  * <li>{@code auth-enabled}: whether a start or the user has set up auth in the current data; a reset deletes it
  * <li>the {@linkplain LocalAccess#passwordFile password file}: root's password, which outlasts Disable and a reset
- * <li>{@code default-api}: the API that {@code env} selected before the first change
  * </ul>
  *
  * @param folder the cluster's directory
@@ -39,9 +37,6 @@ public record AuthRecord(Path folder) {
         LocalAccess access = new KnownCluster(folder).readStatus().layout().access();
         ClusterSecrets secrets = new ClusterSecrets(access);
         try {
-            if (auth != access.security().auth()) {
-                keepDefaultApi(access.security());
-            }
             // These files come first, because the record without them makes a start replace the password.
             if (auth) {
                 secrets.createPasswordFile();
@@ -121,20 +116,5 @@ public record AuthRecord(Path folder) {
             }
         }
         return false;
-    }
-
-    /**
-     * Returns the API that {@code env} selects by default. It is 3 for a cluster that was created with TLS or auth, because
-     * a v3 etcdctl prints the values of the v2 variables, including the password.
-     */
-    public int defaultApi(Security security) throws IOException {
-        Path kept = new ClusterFiles(folder).defaultApiFile();
-        boolean isV2 = Files.exists(kept) ? Files.readString(kept).strip().equals("2") : security.equals(Security.NONE);
-        return isV2 ? 2 : 3;
-    }
-
-    /** Call this before auth changes, so that scripts keep their keyspace. */
-    void keepDefaultApi(Security before) throws IOException {
-        AtomicFile.write(new ClusterFiles(folder).defaultApiFile(), defaultApi(before) + "\n");
     }
 }

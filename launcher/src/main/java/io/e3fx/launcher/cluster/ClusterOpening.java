@@ -78,7 +78,6 @@ record ClusterOpening(
                 throw e;
             }
             replacement.commit();
-            dropDefaultApi(opening, spec);
             return opening;
         });
     }
@@ -161,9 +160,7 @@ record ClusterOpening(
             return reopen(
                     files, lock, cluster, cluster.withoutRemoved(folder).ports().keySet());
         }
-        ClusterOpening opening = bootstrap(files, files, lock, stored, spec);
-        dropDefaultApi(opening, spec);
-        return opening;
+        return bootstrap(files, files, lock, stored, spec);
     }
 
     /** Writes the record, snapshot, revisions and seed marker of a new cluster to {@code target}. */
@@ -205,21 +202,12 @@ record ClusterOpening(
         }
     }
 
-    private static void dropDefaultApi(ClusterOpening opening, ClusterSpec spec) throws IOException {
-        if (!spec.security().equals(Security.NONE)) {
-            Files.deleteIfExists(opening.files().defaultApiFile());
-        }
-    }
-
     /** Stores the requested settings of an existing cluster, which the caller owns, and returns its new record. */
     static ClusterRecord changeSettings(ClusterFiles files, ClusterRecord stored, ClusterSpec spec)
             throws IOException, ClusterException {
         ClusterRecord cluster = stored.with(stored.settings().changedBy(spec));
         requireListenChangeable(files, stored, cluster);
         Security before = stored.settings().security();
-        if (spec.security().auth() && !before.auth()) {
-            new AuthRecord(files.folder()).keepDefaultApi(before);
-        }
         boolean changesListen =
                 !cluster.settings().listen().equals(stored.settings().listen());
         if (spec.security().auth() && (!before.auth() || changesListen)) {

@@ -37,7 +37,7 @@ class AuthRecordTest {
     }
 
     @Test
-    void resetKeepsAuthThePasswordAndTheDefaultApi() throws Exception {
+    void resetKeepsAuthAndThePassword() throws Exception {
         var _ = new AuthRecord(cluster.folder()).updateLogin(TYPED, true);
         auth.set(true);
         new StoppedCluster(cluster).wipe(StoppedCluster.Extent.DATA);
@@ -45,7 +45,6 @@ class AuthRecordTest {
         ClusterSecrets next = open(ClusterSpec.ANY);
         assertThat(next.isAuthPending()).isTrue();
         assertThat(next.access().login()).contains("root:typed");
-        assertThat(auth.defaultApi(next.access().security())).isEqualTo(2);
     }
 
     @Test

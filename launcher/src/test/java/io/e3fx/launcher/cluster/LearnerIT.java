@@ -31,7 +31,7 @@ class LearnerIT {
             assertThat(run("add", "--learner")).endsWith("as a learner\n");
             assertThat(raft(cluster).learnerIds()).hasSize(1);
             assertThat(known.endpoints()).hasSize(1);
-            assertThat(folder.resolve("cluster.json")).content().contains("\"format\":5");
+            assertThat(folder.resolve("cluster.json")).content().contains("\"learner\"");
             assertThat(CommandRun.of(home, "add", "--learner").err()).contains("too many learners");
             assertThat(CommandRun.of(home, "remove", "etcd1", "--yes").err()).contains("etcd1 is the last member");
             assertThat(CommandRun.of(home, "experiment", "kill-leader").err()).contains("has a learner");
@@ -45,7 +45,7 @@ class LearnerIT {
             assertThat(run("promote", "etcd2")).isEqualTo("etcd2 was promoted to a voter\n");
             assertThat(raft(cluster).voterIds()).hasSize(2);
             assertThat(known.endpoints()).hasSize(2);
-            assertThat(folder.resolve("cluster.json")).content().doesNotContain("\"format\":5");
+            assertThat(folder.resolve("cluster.json")).content().doesNotContain("\"learner\"");
             assertThat(run("promote", "etcd2")).isEqualTo("etcd2 is already a voter\n");
         }
     }

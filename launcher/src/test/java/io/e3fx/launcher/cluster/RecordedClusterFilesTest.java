@@ -8,6 +8,7 @@ import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.Security;
 import io.e3fx.os.ExitCause;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class RecordedClusterFilesTest {
     }
 
     @Test
-    void format4IsReadAndWrittenUnchanged(@TempDir Path folder) throws Exception {
+    void format4KeepsAllItsFields(@TempDir Path folder) throws Exception {
         assertThat(cluster.firstPort()).isEqualTo(4100);
         assertThat(cluster.settings().security()).isEqualTo(new Security(true, true));
         assertThat(cluster.settings().initialPeerPorts())
@@ -34,7 +35,8 @@ class RecordedClusterFilesTest {
 
         new ClusterFiles(folder).save(cluster);
 
-        assertThat(folder.resolve("cluster.json")).hasSameBinaryContentAs(RECORDED.resolve("cluster.json"));
+        assertThat(Files.readString(folder.resolve("cluster.json")))
+                .isEqualTo(Files.readString(RECORDED.resolve("cluster.json")).replace("\"format\":4", "\"format\":5"));
     }
 
     @Test

@@ -37,7 +37,6 @@ import java.util.stream.Stream;
  * <li>{@code keep-running}: {@code true} or {@code false}, the app's setting whether the cluster outlives it
  * <li>{@code last-snapshot}: the path of the snapshot that was saved last
  * <li>{@code size-at-stop}: the bytes of the quota that were in use when 1.10.0 stopped the members, until one starts
- * <li>{@code default-api}: the API that {@code env} selected before auth was enabled or disabled
  * <li>{@code MEMBER.fault}: the last fault command for that member
  * <li>{@code fault-counts}: written by the members, which share the counts of injected faults through it
  * <li>{@code stop-PID}: asks that member to stop; only on Windows
@@ -58,7 +57,7 @@ import java.util.stream.Stream;
  */
 public final class ClusterFiles {
 
-    /** The optional third line of the owner file, which earlier releases ignore. */
+    /** The third line of the owner file, if the owner is the app. */
     private static final String APP_LINE = "app\n";
 
     /** A process can hold a file lock only once, so its threads take turns. */
@@ -115,10 +114,6 @@ public final class ClusterFiles {
         return folder.resolve("keep-running");
     }
 
-    public Path defaultApiFile() {
-        return folder.resolve("default-api");
-    }
-
     public Path setupFile() {
         return folder.resolve("setup");
     }
@@ -158,13 +153,7 @@ public final class ClusterFiles {
 
     /** Returns the files that are kept when the data is deleted: the cluster record, secrets and settings. */
     public Set<Path> configuration() {
-        return Set.of(
-                state,
-                stateBackup,
-                folder.resolve(LocalAccess.SECRETS),
-                keepRunningFile(),
-                defaultApiFile(),
-                lastSnapshotFile());
+        return Set.of(state, stateBackup, folder.resolve(LocalAccess.SECRETS), keepRunningFile(), lastSnapshotFile());
     }
 
     /**

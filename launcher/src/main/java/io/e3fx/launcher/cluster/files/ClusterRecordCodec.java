@@ -24,21 +24,7 @@ import java.util.TreeMap;
 /** Converts a {@link ClusterRecord} to and from JSON that can be repaired by hand. */
 final class ClusterRecordCodec {
 
-    private static final int PLAIN_FORMAT = 1;
-
-    /**
-     * The format version that is written if the cluster uses TLS, auth or member flags. An older release rejects this
-     * version, and so cannot start the cluster without those settings.
-     */
-    private static final int SECURITY_FORMAT = 2;
-
-    /** The format version that is written if the cluster has a listen address, or TLS without client certificates. */
-    private static final int LISTEN_FORMAT = 3;
-
-    /** The format version that is written if the cluster has moved to other ports. */
-    private static final int MOVED_FORMAT = 4;
-
-    /** The format version that is written while the cluster has a learner. */
+    /** Format 2 has added TLS, auth and member flags, 3 the listen address and server-only TLS, 4 moves, and 5 learners. */
     private static final int FORMAT = 5;
 
     private static final String INITIAL_ORIGIN = "founder";
@@ -51,7 +37,7 @@ final class ClusterRecordCodec {
         Security security = cluster.settings().security();
         List<String> flags = cluster.settings().memberFlags();
         JsonObject json = JsonObject.EMPTY
-                .with("format", format(cluster))
+                .with("format", FORMAT)
                 .with("basePort", cluster.basePort())
                 .with("token", cluster.settings().token())
                 .with("hostWhitelist", cluster.settings().hostWhitelist())
@@ -71,24 +57,6 @@ final class ClusterRecordCodec {
                         "members",
                         cluster.members().stream().map(ClusterRecordCodec::json).toList());
         return JsonStyle.PLAIN.write(json.withoutNulls()) + "\n";
-    }
-
-    /** Returns the oldest format that can hold the settings, so that older releases can still start the cluster. */
-    private static int format(ClusterRecord cluster) {
-        if (cluster.members().stream().anyMatch(member -> member.origin() == Origin.LEARNER)) {
-            return FORMAT;
-        }
-        ClusterSettings settings = cluster.settings();
-        if (settings.hasMoved()) {
-            return MOVED_FORMAT;
-        }
-        if (settings.listen().isPresent() || settings.security().transport() == Transport.SERVER_TLS) {
-            return LISTEN_FORMAT;
-        }
-        return settings.security().equals(Security.NONE)
-                        && settings.memberFlags().isEmpty()
-                ? PLAIN_FORMAT
-                : SECURITY_FORMAT;
     }
 
     private static JsonObject json(ClusterRecord.Entry member) {

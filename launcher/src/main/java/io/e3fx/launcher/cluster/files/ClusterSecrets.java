@@ -71,7 +71,7 @@ public record ClusterSecrets(LocalAccess access) {
         return access.storedCredentials().orElseThrow().password();
     }
 
-    /** Creates an empty password file if there is none, because an earlier release would reset root's password without it. */
+    /** Creates an empty password file if there is none, so that a password that the user writes to it is private. */
     public void createPasswordFile() throws IOException {
         if (Files.notExists(access.passwordFile())) {
             storePassword(Optional.empty());

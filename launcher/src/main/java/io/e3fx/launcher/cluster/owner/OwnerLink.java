@@ -106,14 +106,14 @@ public record OwnerLink(int port, String secret) {
         try {
             return post(OwnerPort.GREETING, GREETING_DEADLINE).equals(OwnerPort.GREETED);
         } catch (SocketTimeoutException | ClusterException _) {
-            // Either the owner is paused or of an earlier release, or it was killed and another program has its port.
+            // Either the owner is paused, or it was killed and another program has its port.
             return processExists.getAsBoolean();
         } catch (IOException _) {
             return false;
         }
     }
 
-    /** Asks the owner to release the cluster if it is idle. Earlier releases and a paused owner reject that. */
+    /** Asks the owner to release the cluster if it is idle. A paused owner counts as rejecting that. */
     public Release requestRelease() {
         try {
             return Release.valueOf(post(OwnerPort.RELEASE, GREETING_DEADLINE));
@@ -149,10 +149,6 @@ public record OwnerLink(int port, String secret) {
                 "POST " + target + " HTTP/1.1\r\nHost: 127.0.0.1:" + port + "\r\nAuthorization: Bearer " + secret
                         + "\r\nConnection: close\r\n\r\n",
                 responseDeadline);
-        if (!response.isEmpty() && !response.startsWith("HTTP/")) {
-            throw new ClusterException(
-                    "an earlier release of e3fx runs this cluster: quit that program, and start the cluster with this release");
-        }
         String[] headAndBody = response.split("\r\n\r\n", 2);
         if (headAndBody.length < 2) {
             throw new EOFException();

@@ -62,7 +62,7 @@ class ClusterFilesTest {
 
         assertThat(files.record()).contains(TWO);
         assertThat(folder.resolve("cluster.json"))
-                .hasContent("{\"format\":1,\"members\":["
+                .hasContent("{\"format\":5,\"members\":["
                         + "{\"name\":\"etcd2\",\"clientPort\":2379,\"peerPort\":2380,\"origin\":\"founder\"},"
                         + "{\"name\":\"etcd1\",\"clientPort\":22379,\"peerPort\":22390,\"origin\":\"joined\"}]}\n");
     }

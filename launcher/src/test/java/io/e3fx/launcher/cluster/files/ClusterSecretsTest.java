@@ -3,7 +3,6 @@ package io.e3fx.launcher.cluster.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.e3fx.json.JsonObject;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
@@ -47,17 +46,14 @@ class ClusterSecretsTest {
     }
 
     @Test
-    void recordedClusterGetsFormat4OnlyWhenItMoves(@TempDir Path folder) throws Exception {
-        Path file = Files.copy(RECORDED.resolve("cluster.json"), folder.resolve("cluster.json"));
+    void recordedClusterKeepsItsSettingsWhenItMoves(@TempDir Path folder) throws Exception {
+        Files.copy(RECORDED.resolve("cluster.json"), folder.resolve("cluster.json"));
         ClusterFiles files = new ClusterFiles(folder);
         ClusterRecord recorded = files.record().orElseThrow();
-        files.save(recorded);
-        assertThat(JsonObject.parse(Files.readString(file)).number("format")).isEqualTo(2);
 
         ClusterRecord moved = recorded.movedTo(19_000);
         files.save(moved);
 
-        assertThat(JsonObject.parse(Files.readString(file)).number("format")).isEqualTo(4);
         assertThat(files.record()).contains(moved);
         assertThat(moved.firstPort()).isEqualTo(19_000);
         assertThat(moved.settings())
@@ -130,29 +126,29 @@ class ClusterSecretsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, false, 1", "true, false, 2", "false, true, 2"})
-    void tlsOrAuthRaisesClusterFileFormatFrom1To2(boolean tls, boolean auth, int format) throws Exception {
+    @CsvSource({"false, false", "true, false", "false, true"})
+    void clusterFileKeepsTlsAndAuth(boolean tls, boolean auth) throws Exception {
         ClusterRecord cluster = ClusterRecord.bootstrap(ClusterSpec.defaultPorts())
                 .with(ClusterSettings.NONE.changedBy(ClusterSpec.ANY.withSecurity(new Security(tls, auth))));
         String text = ClusterRecordCodec.render(cluster);
 
-        assertThat(JsonObject.parse(text).number("format")).isEqualTo(format);
         assertThat(ClusterRecordCodec.parse(text)).isEqualTo(cluster);
     }
 
     @Test
-    void recordedFormat2KeepsItsTextUntilItGetsAListenAddress() throws Exception {
+    void recordedFormat2KeepsAllItsFields() throws Exception {
         String text = Files.readString(RECORDED.resolve("cluster.json"));
         ClusterRecord old = ClusterRecordCodec.parse(text);
         assertThat(old.settings().security()).isEqualTo(new Security(true, true));
-        assertThat(ClusterRecordCodec.render(old)).isEqualTo(text);
+        String current = text.replace("\"format\":2", "\"format\":5");
+        assertThat(ClusterRecordCodec.render(old)).isEqualTo(current);
 
         ClusterRecord listening = listenOn(old, "fd00::1");
         String migrated = ClusterRecordCodec.render(listening);
-        assertThat(migrated).contains("\"format\":3", "\"listen\":\"fd00::1\"");
+        assertThat(migrated).contains("\"listen\":\"fd00::1\"");
         assertThat(ClusterRecordCodec.parse(migrated)).isEqualTo(listening);
 
-        assertThat(ClusterRecordCodec.render(listenOn(listening, "127.0.0.1"))).isEqualTo(text);
+        assertThat(ClusterRecordCodec.render(listenOn(listening, "127.0.0.1"))).isEqualTo(current);
     }
 
     @Test
@@ -162,7 +158,6 @@ class ClusterSecretsTest {
                         ClusterSpec.ANY.withSecurity(new Security(Security.Transport.SERVER_TLS, false))));
         String text = ClusterRecordCodec.render(cluster);
 
-        assertThat(JsonObject.parse(text).number("format")).isEqualTo(3);
         assertThat(ClusterRecordCodec.parse(text)).isEqualTo(cluster);
     }
 

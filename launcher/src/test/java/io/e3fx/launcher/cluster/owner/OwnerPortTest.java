@@ -181,15 +181,6 @@ class OwnerPortTest {
         }
     }
 
-    @Test
-    void asksToRestartAnOwnerWithoutTheControlApi() throws Exception {
-        try (ServerSocket _ = earlierOwner("error no", "error no")) {
-            OwnerLink link = OwnerLink.find(files).orElseThrow();
-
-            assertThatThrownBy(() -> link.send(new ClusterCommand.Down())).hasMessageContaining("quit that program");
-        }
-    }
-
     /** Publishes a port that gives these responses in turn, with this process as its owner. */
     private ServerSocket earlierOwner(String... responses) throws Exception {
         ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));

@@ -1,5 +1,6 @@
 package io.e3fx.node;
 
+import io.e3fx.capacity.QuotaCompaction;
 import io.e3fx.node.config.Retention;
 import io.e3fx.node.v3.Keyspace;
 import io.e3fx.node.v3.V3Store;
@@ -19,12 +20,6 @@ final class AutoCompaction {
      * would trigger a compaction.
      */
     private static final int SLACK_DIVISOR = 10;
-
-    /**
-     * A compaction to free space runs only if the history occupies more than 1/100 of the quota. Without this minimum,
-     * a nearly full store would be compacted constantly, which would cancel every lagging watch.
-     */
-    private static final int MIN_GAIN_DIVISOR = 100;
 
     private final Retention retention;
     private final Deque<Sample> samples = new ArrayDeque<>();
@@ -73,16 +68,11 @@ final class AutoCompaction {
         };
     }
 
-    /**
-     * Returns whether the history should be compacted to free space. This requires that less than a quarter of the
-     * quota is free, and that the history is larger than the free space.
-     */
+    /** Returns whether the history should be compacted to free space. */
     private static boolean fillsQuota(V3Store store, long quotaBytes) {
         Keyspace keyspace = store.keyspace();
-        long freeBytes = quotaBytes - store.bytes();
-        return !keyspace.needsSweep()
-                && freeBytes < quotaBytes / 4
-                && keyspace.bytes() - keyspace.liveBytes() > Math.max(freeBytes, quotaBytes / MIN_GAIN_DIVISOR);
+        long historyBytes = keyspace.bytes() - keyspace.liveBytes();
+        return !keyspace.needsSweep() && QuotaCompaction.isDue(quotaBytes, store.bytes(), historyBytes);
     }
 
     /** Returns the newest sampled revision that is at least {@code lengthNanos} old. */

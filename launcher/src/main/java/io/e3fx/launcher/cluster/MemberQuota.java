@@ -1,5 +1,6 @@
 package io.e3fx.launcher.cluster;
 
+import io.e3fx.capacity.QuotaCompaction;
 import io.e3fx.client.Bytes;
 import io.e3fx.files.RecordedSize;
 import io.e3fx.files.Revisions;
@@ -121,12 +122,11 @@ public record MemberQuota(long bytes, boolean compacts) {
     }
 
     private boolean mayCompactAt(long usedBytes) {
-        return compacts && bytes - usedBytes < bytes / 4;
+        return compacts && QuotaCompaction.isNearQuota(bytes, usedBytes);
     }
 
-    /** Has the rule of a member's {@code AutoCompaction}, which leaves a history alone if it would free little. */
     private void requireKeeps(StoreSize size) throws ClusterException {
-        if (mayCompactAt(size.bytes()) && size.historyBytes() > Math.max(bytes - size.bytes(), bytes / 100)) {
+        if (compacts && QuotaCompaction.isDue(bytes, size.bytes(), size.historyBytes())) {
             throw new ClusterException(ClusterRejection.of(
                     ClusterRejection.Reason.QUOTA_TOO_LOW, Sizes.text(bytes), Sizes.text(size.bytes())));
         }

@@ -1,5 +1,7 @@
 package io.e3fx.node.machine;
 
+import io.e3fx.capacity.KeyCapacity;
+
 /**
  * Decides how a member's heap is divided. One share holds the keys. An equal share is reserved for a second copy of the
  * state: an old copy may still be in use by a snapshot or a slow reader, or a new copy may be loading. The rest is for
@@ -8,12 +10,6 @@ package io.e3fx.node.machine;
  * @param bytes the JVM's maximum heap size
  */
 public record Heap(long bytes) {
-    /**
-     * Above this heap size, keys get a larger share of the heap (see {@link #keyCapacityBytes}). This is possible
-     * because the memory needed for the program and for in-flight requests is almost constant.
-     */
-    private static final long SMALL_BYTES = 384L << 20;
-
     /** The heap that a member needs before it holds any keys or requests. */
     private static final long MIN_BYTES = 48L << 20;
 
@@ -35,12 +31,9 @@ public record Heap(long bytes) {
         return new Heap(Runtime.getRuntime().maxMemory());
     }
 
-    /**
-     * Returns how many bytes of keys this member can hold: a quarter of the heap's first 384 MiB, plus two fifths of
-     * the rest.
-     */
+    /** Returns how many bytes of keys this member can hold. */
     public long keyCapacityBytes() {
-        return Math.min(bytes, SMALL_BYTES) / 4 + Math.max(0, bytes - SMALL_BYTES) / 5 * 2;
+        return KeyCapacity.ofHeap(bytes);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.e3fx.node.machine;
 
+import io.e3fx.capacity.KeyCapacity;
 import io.e3fx.node.cluster.ClusterMember;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.v3.V3Request;
@@ -17,14 +18,11 @@ import java.util.Map;
  * @param member the ID of the member that determines the limit
  */
 record V3Limit(long bytes, long member) {
-    /** A quarter of the capacity is reserved for v2. */
-    private static final int V2_RESERVE_DIVISOR = 4;
-
     static V3Limit of(State state) {
         KeyLimit all = KeyLimit.of(state.membership());
         long v2Bytes = state.v2().store().bytes() + state.v2().auth().bytes();
         V3Limit limit = new V3Limit(
-                all.bytes() - Math.max(v2Bytes, all.bytes() / V2_RESERVE_DIVISOR),
+                KeyCapacity.v3QuotaBytes(all.bytes(), v2Bytes),
                 all.smallestMember().map(ClusterMember::id).map(MemberId::value).orElse(0L));
         for (Map.Entry<Long, Long> quota : state.v3().spaceQuota().quotas().entrySet()) {
             boolean isPresent =

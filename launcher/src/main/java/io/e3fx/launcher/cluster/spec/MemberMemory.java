@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cluster.spec;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.e3fx.capacity.KeyCapacity;
 import java.lang.management.ManagementFactory;
 import java.util.Locale;
 import java.util.Optional;
@@ -90,17 +91,12 @@ public record MemberMemory(long mebibytes) {
     public static long quotaBytes(Optional<MemberMemory> memory) {
         long heap =
                 memory.map(size -> size.mebibytes << 20).orElseGet(() -> Math.min((2 * GIB) << 20, machineBytes() / 4));
-        long small = Math.min(heap, 384L << 20);
-        return (small / 4 + (heap - small) / 5 * 2) / 4 * 3;
+        return KeyCapacity.v3QuotaBytes(KeyCapacity.ofHeap(heap), 0);
     }
 
-    /**
-     * Returns the heap size that a member needs for the given v3 quota. This inverts the member's formula: it reserves
-     * 1/4 of the first 384 MiB of heap for keys, and 2/5 of the rest. The v3 quota is 3/4 of the reserved memory.
-     */
+    /** Returns the heap size that a member needs for the given v3 quota. */
     private static long heapFor(long dataMebibytes) {
-        long keys = Math.ceilDiv(dataMebibytes * 4, 3);
-        return Math.max(MIN_MEBIBYTES, keys <= 96 ? keys * 4 : 384 + Math.ceilDiv((keys - 96) * 5, 2));
+        return Math.max(MIN_MEBIBYTES, KeyCapacity.heapMebibytesFor(dataMebibytes << 20));
     }
 
     /** Formats the size for {@link #parse} and the JVM's {@code -Xmx}. */

@@ -191,7 +191,6 @@ public final class NewClusterDialog extends RequestDialog {
             spec = new ClusterSpec(
                             OptionalInt.of(members.get()),
                             firstPort,
-                            Optional.empty(),
                             backup.file().map(SavedCluster::new))
                     .withSecurity(new Security(tls.isSelected(), auth.isSelected()))
                     .withMemory(memory.value());

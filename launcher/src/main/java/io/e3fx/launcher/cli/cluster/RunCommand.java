@@ -163,8 +163,8 @@ public final class RunCommand extends Subcommand {
     }
 
     private ClusterSpec clusterSpec() {
-        return fromArguments(() -> options.applyTo(new ClusterSpec(
-                OptionalInt.of(members), OptionalInt.empty(), Optional.empty(), from.map(SavedCluster::new))));
+        return fromArguments(() -> options.applyTo(
+                new ClusterSpec(OptionalInt.of(members), OptionalInt.empty(), from.map(SavedCluster::new))));
     }
 
     private Process start(ClusterHome home, ClusterLayout layout) throws CommandFailure, ClusterException, IOException {

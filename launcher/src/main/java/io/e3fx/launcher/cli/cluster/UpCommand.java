@@ -20,6 +20,7 @@ import io.e3fx.launcher.cluster.Seeding;
 import io.e3fx.launcher.cluster.StoredPassword;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterFlag;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterName;
@@ -340,11 +341,8 @@ public final class UpCommand extends Subcommand {
         }
         try {
             ClusterSpec requested = options.applyTo(
-                    new ClusterSpec(
-                            toOptionalInt(members),
-                            toOptionalInt(basePort),
-                            hostWhitelist,
-                            from.map(SavedCluster::new)),
+                    new ClusterSpec(toOptionalInt(members), toOptionalInt(basePort), from.map(SavedCluster::new))
+                            .with(ClusterFlag.HOST_WHITELIST, hostWhitelist),
                     stored);
             Optional<ListenAddress> address =
                     requested.listen().or(() -> fresh ? known.listenAddress() : Optional.empty());

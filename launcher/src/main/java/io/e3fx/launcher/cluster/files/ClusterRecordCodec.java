@@ -3,18 +3,14 @@ package io.e3fx.launcher.cluster.files;
 import io.e3fx.json.JsonObject;
 import io.e3fx.json.JsonStyle;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterFlagValues;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRecord.Unfinished;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
 import io.e3fx.launcher.cluster.spec.ClusterSpec;
-import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
-import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
-import io.e3fx.launcher.cluster.spec.Security;
-import io.e3fx.launcher.cluster.spec.Security.Transport;
 import java.io.IOException;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -34,19 +30,11 @@ final class ClusterRecordCodec {
     private ClusterRecordCodec() {}
 
     static String render(ClusterRecord cluster) {
-        Security security = cluster.settings().security();
-        List<String> flags = cluster.settings().memberFlags();
         JsonObject json = JsonObject.EMPTY
                 .with("format", FORMAT)
                 .with("basePort", cluster.basePort())
                 .with("token", cluster.settings().token())
-                .with("hostWhitelist", cluster.settings().hostWhitelist())
-                .with("memory", cluster.settings().memory())
-                .with("tls", security.tls() ? true : JsonObject.NULL)
-                .with("clientCertificates", security.transport() == Transport.SERVER_TLS ? false : JsonObject.NULL)
-                .with("auth", security.auth() ? true : JsonObject.NULL)
-                .with("memberFlags", flags.isEmpty() ? JsonObject.NULL : flags)
-                .with("listen", cluster.settings().listen().map(ListenAddress::toString))
+                .withAll(cluster.settings().values().toJson())
                 .with(
                         "initialPeerPorts",
                         cluster.settings().hasMoved()
@@ -102,14 +90,7 @@ final class ClusterRecordCodec {
                 json.get("basePort", Integer.class).map(OptionalInt::of).orElseGet(OptionalInt::empty),
                 new ClusterSettings(
                         json.get("token", String.class),
-                        json.get("hostWhitelist", String.class),
-                        json.get("memory", String.class).map(MemberMemory::parse),
-                        new Security(
-                                transport(json), json.get("auth", Boolean.class).orElse(false)),
-                        json.list("memberFlags", String.class),
-                        json.get("listen", String.class)
-                                .map(ListenAddress::parse)
-                                .filter(address -> !address.equals(ListenAddress.HOME)),
+                        ClusterFlagValues.fromJson(json),
                         initialPeerPorts(json.object("initialPeerPorts"))));
     }
 
@@ -117,14 +98,6 @@ final class ClusterRecordCodec {
         Map<String, Integer> ports = new TreeMap<>();
         json.fields().keySet().forEach(name -> ports.put(name, json.require(name, Integer.class)));
         return ports;
-    }
-
-    private static Transport transport(JsonObject json) {
-        if (!json.get("tls", Boolean.class).orElse(false)) {
-            return Transport.PLAIN;
-        }
-        // Before format 3, TLS always required client certificates.
-        return json.get("clientCertificates", Boolean.class).orElse(true) ? Transport.MUTUAL_TLS : Transport.SERVER_TLS;
     }
 
     private static ClusterRecord.Entry member(JsonObject json) {

@@ -17,24 +17,17 @@ import java.util.stream.IntStream;
  * @param members 1, 3, 5 or 7 (default 3); an even size tolerates no more failures than the next smaller size
  * @param basePort the first member's client port; client ports are ten apart, and each peer port is one above its
  *     client port; the default is the ports used in etcd's examples
- * @param hostWhitelist the comma-separated host names accepted in requests; also applies to an existing cluster
- * @param memory the heap size of each member; also applies to an existing cluster
  * @param snapshot the snapshot to restore into a new cluster, which otherwise starts empty
- * @param security whether a new cluster uses TLS and auth; an existing cluster must already use what is requested
- * @param memberFlags additional flags for every member; they replace those of an existing cluster
  * @param seed the keys to import into a new cluster before it is ready; the file is closed after the import
- * @param listen the additional client address; also applies to an existing cluster that is stopped
+ * @param values the requested flags, which also apply to an existing cluster. It must already have the requested TLS,
+ *     and be stopped for another listen address
  */
 public record ClusterSpec(
         OptionalInt members,
         OptionalInt basePort,
-        Optional<String> hostWhitelist,
-        Optional<MemberMemory> memory,
         Optional<SavedCluster> snapshot,
-        Security security,
-        Optional<List<String>> memberFlags,
         Optional<SpooledFile> seed,
-        Optional<ListenAddress> listen) {
+        ClusterFlagValues values) {
 
     private static final Set<Integer> SIZES = Set.of(1, 3, 5, 7);
     private static final int DEFAULT_SIZE = 3;
@@ -71,61 +64,67 @@ public record ClusterSpec(
     }
 
     public ClusterSpec(OptionalInt members, OptionalInt basePort) {
-        this(members, basePort, Optional.empty(), Optional.empty());
+        this(members, basePort, Optional.empty());
     }
 
-    public ClusterSpec(
-            OptionalInt members,
-            OptionalInt basePort,
-            Optional<String> hostWhitelist,
-            Optional<SavedCluster> snapshot) {
-        this(
-                members,
-                basePort,
-                hostWhitelist,
-                Optional.empty(),
-                snapshot,
-                Security.NONE,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+    public ClusterSpec(OptionalInt members, OptionalInt basePort, Optional<SavedCluster> snapshot) {
+        this(members, basePort, snapshot, Optional.empty(), ClusterFlagValues.NONE);
     }
 
     public static ClusterSpec of(int members, int basePort) {
         return new ClusterSpec(OptionalInt.of(members), OptionalInt.of(basePort));
     }
 
+    public Optional<MemberMemory> memory() {
+        return values.get(ClusterFlag.MEMORY);
+    }
+
+    public Security security() {
+        return values.get(ClusterFlag.SECURITY).orElse(Security.NONE);
+    }
+
+    public Optional<List<String>> memberFlags() {
+        return values.get(ClusterFlag.MEMBER_FLAGS);
+    }
+
+    public Optional<ListenAddress> listen() {
+        return values.get(ClusterFlag.LISTEN);
+    }
+
+    /** Returns a copy that requests the value. An empty value leaves the cluster's flag unchanged. */
+    public <T> ClusterSpec with(ClusterFlag<T> flag, Optional<T> value) {
+        return new ClusterSpec(members, basePort, snapshot, seed, values.with(flag, value));
+    }
+
     /** Returns a copy that requests the given heap size. An empty size leaves the cluster's heap size unchanged. */
     public ClusterSpec withMemory(Optional<MemberMemory> size) {
-        return new ClusterSpec(members, basePort, hostWhitelist, size, snapshot, security, memberFlags, seed, listen);
+        return with(ClusterFlag.MEMORY, size);
     }
 
     public ClusterSpec withBasePort(int port) {
-        return new ClusterSpec(
-                members, OptionalInt.of(port), hostWhitelist, memory, snapshot, security, memberFlags, seed, listen);
+        return new ClusterSpec(members, OptionalInt.of(port), snapshot, seed, values);
     }
 
     public ClusterSpec withSnapshot(SavedCluster file) {
-        return new ClusterSpec(
-                members, basePort, hostWhitelist, memory, Optional.of(file), security, memberFlags, seed, listen);
+        return new ClusterSpec(members, basePort, Optional.of(file), seed, values);
     }
 
     public ClusterSpec withSeed(Optional<SpooledFile> keys) {
-        return new ClusterSpec(members, basePort, hostWhitelist, memory, snapshot, security, memberFlags, keys, listen);
+        return new ClusterSpec(members, basePort, snapshot, keys, values);
     }
 
     public ClusterSpec withSecurity(Security other) {
-        return new ClusterSpec(members, basePort, hostWhitelist, memory, snapshot, other, memberFlags, seed, listen);
+        return with(ClusterFlag.SECURITY, Optional.of(other).filter(wanted -> !wanted.equals(Security.NONE)));
     }
 
     public ClusterSpec withListen(Optional<ListenAddress> address) {
-        return new ClusterSpec(
-                members, basePort, hostWhitelist, memory, snapshot, security, memberFlags, seed, address);
+        return with(ClusterFlag.LISTEN, address);
     }
 
     /** Returns a copy that also requests {@code --listen 0.0.0.0 --auth}. */
     public ClusterSpec shared() {
-        return withListen(Optional.of(ListenAddress.ALL)).withSecurity(new Security(security.transport(), true));
+        return withListen(Optional.of(ListenAddress.ALL))
+                .withSecurity(new Security(security().transport(), true));
     }
 
     /** Returns a copy that also requests {@code --listen 127.0.0.1}. */
@@ -134,7 +133,7 @@ public record ClusterSpec(
     }
 
     public ClusterSpec withMemberFlags(Optional<List<String>> flags) {
-        return new ClusterSpec(members, basePort, hostWhitelist, memory, snapshot, security, flags, seed, listen);
+        return with(ClusterFlag.MEMBER_FLAGS, flags.map(List::copyOf));
     }
 
     /**
@@ -144,7 +143,7 @@ public record ClusterSpec(
      */
     public void checkSnapshot() throws ClusterException, InterruptedException {
         if (snapshot.isPresent()) {
-            var _ = snapshot.get().check(memory, members.orElse(DEFAULT_SIZE));
+            var _ = snapshot.get().check(memory(), members.orElse(DEFAULT_SIZE));
         }
     }
 

@@ -10,6 +10,8 @@ import io.e3fx.launcher.cluster.files.ProcessTable.Exit;
 import io.e3fx.launcher.cluster.files.ProcessTable.Run;
 import io.e3fx.launcher.cluster.process.ProcessIdentity;
 import io.e3fx.launcher.cluster.spec.ClusterException;
+import io.e3fx.launcher.cluster.spec.ClusterFlag;
+import io.e3fx.launcher.cluster.spec.ClusterFlagValues;
 import io.e3fx.launcher.cluster.spec.ClusterInUseException;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ClusterRejection;
@@ -18,7 +20,6 @@ import io.e3fx.launcher.cluster.spec.ClusterSpec;
 import io.e3fx.launcher.cluster.spec.MemberLayout.Origin;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
 import io.e3fx.launcher.cluster.spec.MemberPorts;
-import io.e3fx.launcher.cluster.spec.Security;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -192,11 +193,9 @@ class ClusterFilesTest {
         ClusterRecord cluster = new ClusterRecord(List.of(displaced), OptionalInt.empty(), ClusterSettings.NONE)
                 .with(new ClusterSettings(
                         Optional.of("t"),
-                        Optional.of("kv.test"),
-                        Optional.of(new MemberMemory(1536)),
-                        Security.NONE,
-                        List.of(),
-                        Optional.empty(),
+                        ClusterFlagValues.NONE
+                                .with(ClusterFlag.HOST_WHITELIST, Optional.of("kv.test"))
+                                .with(ClusterFlag.MEMORY, Optional.of(new MemberMemory(1536))),
                         Map.of("etcd1", 2380)));
 
         files.save(cluster);

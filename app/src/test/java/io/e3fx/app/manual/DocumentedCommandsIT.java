@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.e3fx.app.Driver;
 import io.e3fx.app.ProcessDriver;
 import io.e3fx.app.Wiring;
+import io.e3fx.app.manual.ManualPage.Example;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.members.ObservedCluster;
@@ -28,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,8 +45,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 
 /**
- * Runs the {@code sh} blocks of README.md and the tutorial in bash, verbatim and in order. An untagged block directly
- * after an {@code sh} block is its expected output, in which {@code …} matches text that varies between runs.
+ * Runs the examples of both READMEs and the tutorial in bash, verbatim and in order. An untagged block directly after an
+ * {@code sh} block is its expected output, in which {@code …} matches text that varies between runs.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "a network namespace has the default ports free")
 @ExtendWith({FxExtension.class, DefaultPorts.class})
@@ -75,10 +75,15 @@ class DocumentedCommandsIT {
                 .isTrue();
         prepareBuild();
         try (Terminal terminal = Terminal.isolated(folder)) {
-            ManualPage.BLOCK
-                    .matcher(Files.readString(Path.of("../README.md")))
-                    .results()
-                    .forEach(block -> play(terminal, block.group()));
+            List<Example> english = ManualPage.examples(Path.of("../README.md"));
+            english.forEach(example -> play(terminal, example));
+            // The Chinese README has more curl commands, which expect a cluster without v2 keys.
+            assertThat(terminal.type("./e3fx ctl rm /foo && ./e3fx ctl rm -r /foo2")
+                            .status())
+                    .isZero();
+            ManualPage.examples(Path.of("../docs/README.zh-Hans.md")).stream()
+                    .filter(not(english::contains))
+                    .forEach(example -> play(terminal, example));
 
             assertThat(terminal.type("kill -INT '%./e3fx up' && wait '%./e3fx up'")
                             .status())
@@ -108,7 +113,7 @@ class DocumentedCommandsIT {
     }
 
     private static void follow(ManualPage page, ProcessDriver driver, Terminal terminal) {
-        assertThat(page.block()).isEqualTo("```sh\n./e3fx\n```\n");
+        assertThat(page.block().commands()).containsExactly("./e3fx");
         page.click("Start");
         page.see("default (local)", "Your cluster is running", "Live", "3 of 3 up", "Leader");
 
@@ -178,10 +183,9 @@ class DocumentedCommandsIT {
         Files.createSymbolicLink(lib.resolve("javafx"), Path.of("target/javafx").toRealPath());
     }
 
-    private static void play(Terminal terminal, String text) {
-        MatchResult block = ManualPage.BLOCK.matcher(text).results().findFirst().orElseThrow();
+    private static void play(Terminal terminal, Example example) {
         StringJoiner output = new StringJoiner("\n");
-        for (String line : block.group(1).replace("\\\n", "").split("\n")) {
+        for (String line : example.commands()) {
             if (LONG_RUNNING.containsKey(line)) {
                 begin(terminal, line);
             } else {
@@ -192,9 +196,7 @@ class DocumentedCommandsIT {
                 }
             }
         }
-        if (block.group(2) != null) {
-            assertThat(output.toString()).matches(pattern(block.group(2)));
-        }
+        example.output().ifPresent(expected -> assertThat(output.toString()).matches(pattern(expected)));
     }
 
     private static void begin(Terminal terminal, String line) {

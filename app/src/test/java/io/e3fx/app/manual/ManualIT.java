@@ -45,7 +45,7 @@ class ManualIT {
     @Test
     void pagesDeclareTheirLanguage() throws IOException {
         assertThat(Files.readString(MANUAL.resolve("README.html"))).contains("<html lang=\"en\">");
-        assertThat(Files.readString(MANUAL.resolve("docs/quick-start.zh-Hans.html")))
+        assertThat(Files.readString(MANUAL.resolve("docs/README.zh-Hans.html")))
                 .contains("<html lang=\"zh-Hans\">", "<strong>")
                 .doesNotContain("**");
     }

@@ -30,9 +30,20 @@ import javafx.scene.input.KeyCode;
  */
 final class ManualPage {
     /** An {@code sh} block's commands, and the expected output if an untagged block follows directly. */
-    static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```\\n(?:\\n```\\n(.*?)\\n```\\n)?");
+    private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```\\n(?:\\n```\\n(.*?)\\n```\\n)?");
 
     private static final Pattern STEP = Pattern.compile(BLOCK.pattern() + "|\\*\\*.+?\\*\\*");
+
+    /** A block, or a command of e3fx that starts a table's cell. */
+    private static final Pattern EXAMPLE = Pattern.compile(BLOCK.pattern() + "|\\| `(\\./e3fx [^`]*)`");
+
+    /** Commands for a shell, and their output if the page shows it. */
+    record Example(List<String> commands, Optional<String> output) {
+        private static Example of(MatchResult match) {
+            String commands = match.group(1) != null ? match.group(1) : match.group(3);
+            return new Example(commands.replace("\\\n", "").lines().toList(), Optional.ofNullable(match.group(2)));
+        }
+    }
 
     private final String text;
     private final ProcessDriver driver;
@@ -45,10 +56,19 @@ final class ManualPage {
                 STEP.matcher(text).results().map(MatchResult::group).toList());
     }
 
+    /** Returns a page's examples in their order. */
+    static List<Example> examples(Path file) throws IOException {
+        return examples(Files.readString(file));
+    }
+
+    private static List<Example> examples(String text) {
+        return EXAMPLE.matcher(text).results().map(Example::of).toList();
+    }
+
     /** Returns the next step, which must be a {@link #BLOCK}. */
-    String block() {
+    Example block() {
         assertThat(steps.peek()).matches(BLOCK);
-        return steps.remove();
+        return examples(steps.remove()).getFirst();
     }
 
     /** Returns text to type, after checking that the page has it. */

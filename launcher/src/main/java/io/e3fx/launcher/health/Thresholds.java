@@ -12,6 +12,10 @@ import java.util.stream.Stream;
  * Checks one member's metrics against two sets of limits from etcd. The p99 is compared with the limits of etcd's alert
  * rules (contrib/mixin). The median is compared with the stricter limits of etcd's FAQ. The FAQ means those for the
  * p99, but many healthy clusters would fail that check.
+ *
+ * <p>Three alert rules have no finding. {@code etcdHighNumberOfFailedGRPCRequests} also counts client errors, and needs
+ * five minutes of data. {@code etcdGRPCRequestsSlow} needs {@code --metrics=extensive}. {@code
+ * etcdExcessiveDatabaseGrowth} needs four hours of data to tell lasting growth from that between two compactions.
  */
 record Thresholds(String member, MetricsWindow window) {
 

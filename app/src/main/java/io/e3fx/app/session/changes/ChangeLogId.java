@@ -38,7 +38,10 @@ public record ChangeLogId(String name, List<String> formerNames) {
         return access.localId().map(ChangeLogId::ofLocal).orElseGet(() -> ofUnsaved(access));
     }
 
-    /** One address may lead to several clusters in turn, and separate clusters may have one ID. */
+    /**
+     * One address may lead to several clusters in turn, and separate clusters may have one ID. {@code localhost} and
+     * {@code 127.0.0.1} count as one address.
+     */
     private static ChangeLogId ofUnsaved(ConnectionSettings access) {
         return new ChangeLogId(
                 name(access, address -> address.spelledAs("127.0.0.1")),

@@ -14,6 +14,8 @@ import tools.jackson.core.json.JsonFactory;
 /**
  * Turns the mappings, lists and scalars of a JSON or YAML document into entries, as they are parsed. The document must
  * be a mapping. Confined to one thread.
+ *
+ * <p>List items are numbered from 0 without padding. Traefik 3.7 sorts them as text, so it reorders more than ten.
  */
 final class NestedKeys {
 

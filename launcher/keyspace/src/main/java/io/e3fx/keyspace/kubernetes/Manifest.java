@@ -45,7 +45,10 @@ final class Manifest {
             "secrets",
             "name");
 
-    /** kubectl sends these unescaped, and the API server reads a server-side apply as YAML, which forbids them. */
+    /**
+     * kubectl sends these unescaped, and the API server reads a server-side apply as YAML, which forbids them. YAML
+     * allows U+0085, but folds it into a space, so only {@code kubectl create} and {@code replace} keep that character.
+     */
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\x7f-\\x84\\x86-\\x9f\\x{fffe}\\x{ffff}]");
 
     private Manifest() {}

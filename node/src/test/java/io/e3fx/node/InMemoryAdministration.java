@@ -59,7 +59,7 @@ public final class InMemoryAdministration implements Administration {
     }
 
     @Override
-    public CompletableFuture<Snapshot> reclaimDisk() {
-        return takeSnapshot();
+    public CompletableFuture<Optional<Snapshot>> reclaimDisk() {
+        return takeSnapshot().thenApply(Optional::of);
     }
 }

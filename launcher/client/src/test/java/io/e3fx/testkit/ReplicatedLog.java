@@ -19,7 +19,6 @@ import io.e3fx.node.machine.State;
 import io.e3fx.node.machine.StateListener;
 import io.e3fx.node.v3.V3Request;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -287,9 +286,8 @@ final class ReplicatedLog implements Consensus {
         }
 
         @Override
-        public CompletableFuture<Administration.Snapshot> reclaimDisk() {
-            return CompletableFuture.completedFuture(
-                    new Administration.Snapshot(applied().raftIndex(), Path.of("no-disk")));
+        public CompletableFuture<Optional<Administration.Snapshot>> reclaimDisk() {
+            return CompletableFuture.completedFuture(Optional.empty());
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.e3fx.node.machine;
 
 import io.e3fx.node.cluster.MemberId;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -29,9 +30,12 @@ public interface Administration {
 
     /**
      * Like {@link #takeSnapshot}, but also deletes the older snapshots and the log before the new one. A follower that
-     * lacks those entries is sent the snapshot instead.
+     * lacks those entries is sent the snapshot instead. A member with little data left also shrinks its heap.
+     *
+     * <p>Takes no snapshot, and yields empty, if it would be larger than the files that it replaces. That happens with
+     * v2's event history, which has both the old and the new value of each write.
      */
-    CompletableFuture<Snapshot> reclaimDisk();
+    CompletableFuture<Optional<Snapshot>> reclaimDisk();
 
     /**
      * A snapshot on disk.

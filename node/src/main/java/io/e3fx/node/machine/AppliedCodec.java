@@ -36,8 +36,34 @@ public final class AppliedCodec {
     public static void write(Applied applied, OutputStream target) throws IOException {
         DigestOutputStream digested =
                 new DigestOutputStream(new BufferedOutputStream(target, 1 << 16), Digests.sha256());
-        Encoder out = new Encoder(digested);
-        digested.write(MAGIC);
+        writeContent(applied, digested);
+        digested.on(false);
+        digested.write(digested.getMessageDigest().digest());
+        digested.flush();
+    }
+
+    /** Returns the size of a snapshot. Encodes the whole state to find out. */
+    public static long sizeBytes(Applied applied) throws IOException {
+        var counter = new OutputStream() {
+            long bytes;
+
+            @Override
+            public void write(int octet) {
+                bytes++;
+            }
+
+            @Override
+            public void write(byte[] octets, int offset, int length) {
+                bytes += length;
+            }
+        };
+        writeContent(applied, counter);
+        return counter.bytes + Digests.sha256().getDigestLength();
+    }
+
+    private static void writeContent(Applied applied, OutputStream target) throws IOException {
+        Encoder out = new Encoder(target);
+        target.write(MAGIC);
         State state = applied.state();
         out.tag(state.format().number());
         out.number(applied.raftIndex());
@@ -62,9 +88,6 @@ public final class AppliedCodec {
             V3AuthCodec.write(out, state.v3Auth());
             MembershipCodec.writeLearners(out, state.membership());
         }
-        digested.on(false);
-        digested.write(digested.getMessageDigest().digest());
-        digested.flush();
     }
 
     /**

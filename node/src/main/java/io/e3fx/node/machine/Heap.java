@@ -27,6 +27,17 @@ public record Heap(long bytes) {
      */
     private static final int HEAP_BYTES_PER_REQUEST_BYTE = 32;
 
+    /** A full collection's pause grows with the live data. With more keys, it could outlast the election timeout. */
+    private static final long MAX_COLLECTED_KEY_BYTES = 32L << 20;
+
+    /** A heap that is no larger has too little to return to the system. */
+    private static final long LEAN_BYTES = 96L << 20;
+
+    /** Whether a full collection would be short, and could return much of a heap that has grown to this size. */
+    public static boolean deservesFullCollection(long keyBytes, long committedBytes) {
+        return keyBytes <= MAX_COLLECTED_KEY_BYTES && committedBytes > LEAN_BYTES;
+    }
+
     public static Heap ofThisProcess() {
         return new Heap(Runtime.getRuntime().maxMemory());
     }

@@ -2,6 +2,7 @@ package io.e3fx.node.raft;
 
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.machine.Administration;
+import io.e3fx.node.machine.Heap;
 import io.e3fx.node.machine.Leadership;
 import io.e3fx.node.machine.NotPossibleException;
 import io.e3fx.node.machine.RaftDetails;
@@ -10,9 +11,11 @@ import io.e3fx.node.raft.peer.PeerLinks;
 import io.e3fx.node.raft.peer.RatisPeers;
 import io.e3fx.node.raft.settings.RaftSettings;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -87,8 +90,21 @@ final class RaftAdministration implements Administration {
     }
 
     @Override
-    public CompletableFuture<Snapshot> reclaimDisk() {
-        return parts.machine().reclaimDisk(consensus.division().getRaftLog());
+    public CompletableFuture<Optional<Snapshot>> reclaimDisk() {
+        RaftServer.Division division = consensus.division();
+        Path logFolder =
+                division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+        var reclaimed = parts.machine().reclaimDisk(division.getRaftLog(), logFolder);
+        var _ = reclaimed.whenComplete((_, _) -> releaseMemory());
+        return reclaimed;
+    }
+
+    /** An idle G1 never collects, and a concurrent collection would leave a few live objects in most regions. */
+    private void releaseMemory() {
+        long keyBytes = parts.machine().applied().state().bytes();
+        if (Heap.deservesFullCollection(keyBytes, Runtime.getRuntime().totalMemory())) {
+            System.gc();
+        }
     }
 
     @Override

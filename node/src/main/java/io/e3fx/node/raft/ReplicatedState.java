@@ -1,8 +1,10 @@
 package io.e3fx.node.raft;
 
+import io.e3fx.files.Folders;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.machine.Administration;
 import io.e3fx.node.machine.Applied;
+import io.e3fx.node.machine.AppliedCodec;
 import io.e3fx.node.machine.Batch;
 import io.e3fx.node.machine.BatchCodec;
 import io.e3fx.node.machine.Heap;
@@ -305,26 +307,37 @@ final class ReplicatedState extends BaseStateMachine {
     }
 
     /** Implements {@link Administration#reclaimDisk}. Deletes only what a durable snapshot replaces. */
-    CompletableFuture<Administration.Snapshot> reclaimDisk(RaftLog raftLog) {
+    CompletableFuture<Optional<Administration.Snapshot>> reclaimDisk(RaftLog raftLog, Path logFolder) {
         return onSnapshotWriter(() -> {
             // On a nearly full disk, this makes space for the new snapshot.
             snapshots.deleteOlder();
-            Administration.Snapshot written = write(snapshots::write);
-            synchronized (installation) {
-                boolean isInstalling = getLifeCycleState() != LifeCycle.State.RUNNING;
-                if (isInstalling || snapshots.newestEntry().getIndex() != written.raftIndex()) {
-                    throw new IOException("a snapshot from the leader is replacing this member's files");
-                }
-                snapshots.deleteOlder();
-                LogPurge.before(written.raftIndex(), raftLog);
+            if (AppliedCodec.sizeBytes(applied) > latestSnapshotBytes() + Folders.sizeBytes(logFolder)) {
+                deleteBefore(snapshots.newestEntry().getIndex(), raftLog);
+                return Optional.empty();
             }
-            log.info("deleted the snapshots and the log before raftIndex={}", written.raftIndex());
-            return written;
+            Administration.Snapshot written = write(snapshots::write);
+            deleteBefore(written.raftIndex(), raftLog);
+            return Optional.of(written);
         });
     }
 
-    private CompletableFuture<Administration.Snapshot> onSnapshotWriter(Callable<Administration.Snapshot> task) {
-        CompletableFuture<Administration.Snapshot> result = new CompletableFuture<>();
+    private void deleteBefore(long snapshotIndex, RaftLog raftLog) throws IOException {
+        if (snapshotIndex <= 0) {
+            return;
+        }
+        synchronized (installation) {
+            boolean isInstalling = getLifeCycleState() != LifeCycle.State.RUNNING;
+            if (isInstalling || snapshots.newestEntry().getIndex() != snapshotIndex) {
+                throw new IOException("a snapshot from the leader is replacing this member's files");
+            }
+            snapshots.deleteOlder();
+            LogPurge.before(snapshotIndex, raftLog);
+        }
+        log.info("deleted the snapshots and the log before raftIndex={}", snapshotIndex);
+    }
+
+    private <T> CompletableFuture<T> onSnapshotWriter(Callable<T> task) {
+        CompletableFuture<T> result = new CompletableFuture<>();
         try {
             snapshotWriter.execute(() -> {
                 try {

@@ -1,5 +1,7 @@
 package io.e3fx.node.v2;
 
+import java.util.Optional;
+
 /** The result of a write. */
 public sealed interface KeyChange {
     /**
@@ -16,16 +18,21 @@ public sealed interface KeyChange {
      * An event and the subtree that it removed. The subtree is needed because deleting a directory notifies a watcher
      * of a key inside it only if that key existed (recorded case watch-delete-parent).
      *
-     * @param removed the removed node, or an empty directory if nothing was removed
+     * @param removed the removed node, or an empty directory if nothing was removed; absent for an event from the history
      */
-    record Applied(V2Event event, TreeNode removed) {
-        /** Whether {@code key} existed below the removed directory. */
+    record Applied(V2Event event, Optional<TreeNode> removed) {
+        public Applied(V2Event event, TreeNode removed) {
+            this(event, Optional.of(removed));
+        }
+
+        /** Whether {@code key} existed below the removed directory, or may have. */
         public boolean removedDescendant(KeyPath key) {
             KeyPath top = event.node().key();
             return event.isRemoval()
                     && key.depth() > top.depth()
                     && top.isAtOrAbove(key)
-                    && existsBelow(removed, key, top.depth());
+                    && removed.map(node -> existsBelow(node, key, top.depth()))
+                            .orElse(event.node().isDirectory());
         }
 
         private static boolean existsBelow(TreeNode top, KeyPath key, int depth) {

@@ -65,4 +65,11 @@ class HeapTest {
     private static Applied read(byte[] snapshot, long heapBytes) throws IOException {
         return AppliedCodec.read(new ByteArrayInputStream(snapshot), new Heap(heapBytes));
     }
+
+    @Test
+    void collectsFullyOnlyALargeHeapWithFewKeys() {
+        assertThat(Heap.deservesFullCollection(32L << 20, 700L << 20)).isTrue();
+        assertThat(Heap.deservesFullCollection((32L << 20) + 1, 700L << 20)).isFalse();
+        assertThat(Heap.deservesFullCollection(0, 96L << 20)).isFalse();
+    }
 }

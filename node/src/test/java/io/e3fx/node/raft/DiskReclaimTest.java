@@ -2,16 +2,25 @@ package io.e3fx.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.files.Folders;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.machine.Administration;
+import io.e3fx.node.machine.Command;
+import io.e3fx.node.v2.Bytes;
+import io.e3fx.node.v2.Content;
+import io.e3fx.node.v2.Expiry;
+import io.e3fx.node.v2.KeyCommand;
+import io.e3fx.node.v2.KeyPaths;
 import io.e3fx.node.v2.V2Store;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -72,7 +81,7 @@ class DiskReclaimTest {
             }
             V2Store before = store(cluster, id);
 
-            Path newSnapshot = reclaim(cluster, id).file();
+            Path newSnapshot = reclaim(cluster, id).orElseThrow().file();
 
             assertThat(deleted).hasSize(4).allSatisfy(file -> assertThat(file).doesNotExist());
             assertThat(newSnapshot).exists();
@@ -92,7 +101,7 @@ class DiskReclaimTest {
             cluster.startAll();
             MemberId id = cluster.leader();
             cluster.set(id, "/first", "1");
-            Path snapshot = reclaim(cluster, id).file();
+            Path snapshot = reclaim(cluster, id).orElseThrow().file();
             write(cluster, id);
             List<Path> segments = closedSegments(id);
             Files.delete(directory(id).resolve("snap.tmp"));
@@ -105,19 +114,46 @@ class DiskReclaimTest {
         }
     }
 
+    /** A snapshot has each event's old and new value, and the log only the new one. */
+    @Test
+    void keepsTheLogIfASnapshotOfTheV2HistoryWouldBeLarger() throws Exception {
+        try (RaftCluster cluster = new RaftCluster(folder, 1, NO_SNAPSHOTS)) {
+            cluster.startAll();
+            MemberId id = cluster.leader();
+            for (int i = 0; i < 10; i++) {
+                cluster.set(id, "/key", LARGE);
+            }
+            V2Store before = store(cluster, id);
+            long bytesBefore = Folders.sizeBytes(directory(id));
+
+            reclaim(cluster, id);
+
+            assertThat(Folders.sizeBytes(directory(id))).isLessThan(bytesBefore + 2L * LARGE.length());
+            cluster.stop(id);
+            cluster.start(id).readBarrier().get(30, TimeUnit.SECONDS);
+            assertThat(store(cluster, id)).isEqualTo(before);
+        }
+    }
+
     private static void assertRestartsWith(V2Store expected, RaftCluster cluster, MemberId id) throws Exception {
         cluster.start(id).readBarrier().get(30, TimeUnit.SECONDS);
         assertThat(store(cluster, id)).isEqualTo(expected);
         cluster.stop(id);
     }
 
+    /** Fills the log with large writes that are rejected, so that a snapshot is smaller. */
     private static void write(RaftCluster cluster, MemberId through) throws Exception {
         for (int i = 0; i < 4; i++) {
-            cluster.set(through, "/key" + i, LARGE);
+            cluster.set(through, "/key" + i, "1");
+            var create =
+                    new KeyCommand.Create(KeyPaths.of("/key" + i), new Content.Value(Bytes.of(LARGE)), Expiry.NEVER);
+            cluster.member(through)
+                    .propose(new Command.V2Write(create, Instant.EPOCH))
+                    .get(30, TimeUnit.SECONDS);
         }
     }
 
-    private static Administration.Snapshot reclaim(RaftCluster cluster, MemberId id) throws Exception {
+    private static Optional<Administration.Snapshot> reclaim(RaftCluster cluster, MemberId id) throws Exception {
         return cluster.member(id).administration().reclaimDisk().get(30, TimeUnit.SECONDS);
     }
 

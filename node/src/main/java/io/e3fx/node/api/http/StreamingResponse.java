@@ -27,6 +27,11 @@ public final class StreamingResponse {
         /** Returns the next piece, or empty to wait for {@link StreamingResponse#wakeUp}. Never called concurrently. */
         Optional<ServerExchange.Piece> next();
 
+        /** Whether the response must be aborted after the pieces so far. Never called concurrently with {@link #next}. */
+        default boolean hasFailed() {
+            return false;
+        }
+
         /** Called when the response is complete or the client has disconnected. */
         void close();
     }
@@ -71,13 +76,16 @@ public final class StreamingResponse {
         private Optional<CompletableFuture<Void>> hold = Optional.empty();
 
         @Override
-        protected Action process() {
+        protected Action process() throws EofException {
             Source pieces = source;
             if (!started || pieces == null) {
                 return Action.IDLE; // The response has not started; begin() will trigger another call.
             }
             if (finished) {
                 return Action.SUCCEEDED;
+            }
+            if (pieces.hasFailed()) {
+                throw new EofException("the response's source has failed");
             }
             if (!headersSent) {
                 headersSent = true;

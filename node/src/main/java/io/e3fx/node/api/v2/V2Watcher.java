@@ -1,6 +1,7 @@
 package io.e3fx.node.api.v2;
 
 import io.e3fx.node.v2.KeyPath;
+import io.e3fx.node.v2.StoreError;
 import io.e3fx.node.v2.V2Event;
 import io.e3fx.node.v2.WatchScope;
 import java.util.ArrayDeque;
@@ -23,6 +24,9 @@ final class V2Watcher {
 
     /** Whether no events will follow those already queued. Guarded by this. */
     private boolean ended;
+
+    /** The error that follows the queued events. Guarded by this. */
+    private @Nullable StoreError error;
 
     V2Watcher(WatchHub hub, WatchScope scope, long fromIndex, Span span, Runnable wakeUp) {
         this.hub = hub;
@@ -48,11 +52,11 @@ final class V2Watcher {
         /** No event yet; the watcher is woken when one arrives. */
         record Nothing() implements Next {}
 
-        /**
-         * The watch has ended. Either a one-time watch delivered its event, the watcher fell too far behind, or a
-         * snapshot replaced the member's state.
-         */
+        /** The watch has ended. Either a one-time watch delivered its event, or the watcher fell too far behind. */
         record Ended() implements Next {}
+
+        /** The watch has ended, because a snapshot skipped events that are no longer in the history. */
+        record Failed(StoreError error) implements Next {}
     }
 
     /** Polls for the next event. */
@@ -60,6 +64,9 @@ final class V2Watcher {
         V2Event event = events == null ? null : events.poll();
         if (event != null) {
             return new Next.Event(event);
+        }
+        if (error != null) {
+            return new Next.Failed(error);
         }
         return ended ? new Next.Ended() : new Next.Nothing();
     }
@@ -79,6 +86,10 @@ final class V2Watcher {
 
     boolean isRecursive() {
         return scope.depth() == WatchScope.Depth.RECURSIVE;
+    }
+
+    long fromIndex() {
+        return fromIndex;
     }
 
     boolean acceptsIndex(long etcdIndex) {
@@ -101,7 +112,8 @@ final class V2Watcher {
         return ended;
     }
 
-    synchronized void end() {
+    synchronized void fail(StoreError reason) {
+        error = reason;
         ended = true;
     }
 

@@ -11,14 +11,35 @@ import java.util.Optional;
 /** The body of a watch response: one JSON line per event. */
 interface WatchBody extends StreamingResponse.Source {
     /** The events of a watch, until it ends. */
-    record Events(V2Watcher watcher) implements WatchBody {
+    final class Events implements WatchBody {
+        private final V2Watcher watcher;
+        private boolean hasFailed;
+
+        Events(V2Watcher watcher) {
+            this.watcher = watcher;
+        }
+
         @Override
         public Optional<ServerExchange.Piece> next() {
             return switch (watcher.next()) {
                 case V2Watcher.Next.Event(V2Event event) -> Optional.of(line(event));
                 case V2Watcher.Next.Nothing() -> Optional.empty();
                 case V2Watcher.Next.Ended() -> Optional.of(new ServerExchange.Piece(ByteBuffer.allocate(0), true));
+                case V2Watcher.Next.Failed(var error) -> {
+                    hasFailed = true;
+                    yield Optional.of(
+                            new ServerExchange.Piece(KeyJson.error(error).toBuffer(), false));
+                }
             };
+        }
+
+        /**
+         * The status 200 has already been sent. If the response then ended normally, clients would take the error for an
+         * event without a node, on which etcd's Go client panics.
+         */
+        @Override
+        public boolean hasFailed() {
+            return hasFailed;
         }
 
         @Override

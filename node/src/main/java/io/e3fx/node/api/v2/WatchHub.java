@@ -13,6 +13,7 @@ import io.e3fx.node.v2.WatchScope;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -124,15 +125,25 @@ public final class WatchHub implements StateListener {
         finished.forEach(this::remove);
     }
 
+    /** Delivers the events that the snapshot has skipped. Fails the watchers that need one that is no longer retained. */
     @Override
     public void replaced(Applied applied) {
-        List<V2Watcher> all;
+        Set<V2Watcher> notified = new LinkedHashSet<>();
         synchronized (lock) {
-            all = tree.all();
-            all.forEach(this::remove);
-            all.forEach(V2Watcher::end);
+            long firstMissed = history.etcdIndex() + 1;
             history = applied.state().v2().store().history();
+            for (V2Watcher watcher : tree.all()) {
+                long needed = watcher.acceptsIndex(firstMissed) ? firstMissed : watcher.fromIndex();
+                if (Long.compareUnsigned(needed, history.oldestIndex()) < 0) {
+                    watcher.fail(outdated(needed, history.etcdIndex()));
+                    remove(watcher);
+                    notified.add(watcher);
+                }
+            }
+            for (V2Event event : history.events().tailMap(firstMissed, true).values()) {
+                dispatch(new KeyChange.Applied(event, Optional.empty()), notified);
+            }
         }
-        all.forEach(V2Watcher::wake);
+        notified.forEach(V2Watcher::wake);
     }
 }

@@ -102,7 +102,8 @@ final class MaintenanceService {
 
     /**
      * Handles a Defragment request. The store frees the memory of compacted versions automatically, but the log and
-     * the snapshots still have them. So the request waits for the store, and then replaces those files.
+     * the snapshots still have them. So the request waits for the store, and then replaces those files if that frees
+     * space.
      */
     private void defragment(Call call, DefragmentRequest request, Responder<DefragmentResponse> responder) {
         asClusterRoot(call, responder, () -> context.whenReady(responder, context::sweep, _ -> reclaimDisk(responder)));

@@ -2,9 +2,12 @@ package io.e3fx.node.api.v2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.files.Revisions;
 import io.e3fx.node.InMemoryNode;
 import io.e3fx.node.RawClient;
 import io.e3fx.node.RawClient.Response;
+import io.e3fx.node.machine.Applied;
+import io.e3fx.node.machine.State;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -52,6 +55,18 @@ final class V2WatchWireTest {
                         """);
         assertThat(watcher.chunk()).isEmpty();
         assertThat(watcher.send("GET", "/version").response().status()).isEqualTo(200);
+        assertThat(node.hub().watchers()).isZero();
+    }
+
+    @Test
+    void sendsAnErrorAndAbortsIfASnapshotSkippedEventsThatAreCleared() throws IOException {
+        watcher.send("GET", "/v2/keys/a?wait=true").head();
+        State later = node.consensus().applied().state().continuedAt(new Revisions(0, 2000));
+
+        node.hub().replaced(new Applied(later, 2000, 1));
+
+        assertThat(watcher.chunk()).contains("\"errorCode\":401", "[2001/4]", "\"index\":2000");
+        assertThat(watcher.isAtEnd()).as("closed without the last chunk").isTrue();
         assertThat(node.hub().watchers()).isZero();
     }
 
@@ -214,12 +229,13 @@ final class V2WatchWireTest {
     }
 
     @Test
-    void installingSnapshotEndsWatchWithoutEvent() throws IOException {
+    void watchOutlastsASnapshotThatSkippedNothing() throws IOException {
         watcher.send("GET", "/v2/keys/a?wait=true&stream=true").head();
 
         node.consensus().replaceWith(node.consensus().applied().state());
+        set("a", "1");
 
-        assertThat(watcher.chunk()).isEmpty();
+        assertThat(watcher.chunk()).contains("\"value\":\"1\"");
     }
 
     @Test

@@ -264,16 +264,30 @@ final class WatchHubTest {
     }
 
     @Test
-    void stateReplacementCancelsAllWatches() {
+    void watchersGetTheEventsThatASnapshotSkipped() {
+        set("/b/old", "1");
         V2Watcher once = waiting("/a", WatchScope.Depth.NODE, 0, Span.ONCE);
-        V2Watcher stream = waiting("/b/c", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);
+        V2Watcher stream = waiting("/b", WatchScope.Depth.RECURSIVE, 0, Span.STREAM);
+        V2Watcher below = waiting("/c/d", WatchScope.Depth.NODE, 0, Span.ONCE);
+        setElsewhere("/a", "/b/x", "/b/_hidden", "/a", "/b/y", "/c/e");
+        state = state.apply(new Command.V2Write(new KeyCommand.Delete(KeyPaths.of("/c"), Deletion.RECURSIVE), NOW))
+                .next();
 
         hub.replaced(new Applied(state, 9, 1));
 
-        assertThat(once.next()).isEqualTo(new Next.Ended());
-        assertThat(stream.next()).isEqualTo(new Next.Ended());
-        assertThat(wakeUps).hasValue(2);
-        assertThat(hub.watchers()).isZero();
+        assertThat(wakeUps).hasValue(3);
+        assertThat(received(once)).containsExactly("set /a 3");
+        assertThat(received(below)).containsExactly("delete /c 9");
+        assertThat(received(stream)).containsExactly("set /b/x 4", "set /b/y 7");
+        set("/b/z", "1");
+        assertThat(received(stream)).containsExactly("set /b/z 10");
+    }
+
+    private void setElsewhere(String... keys) {
+        for (String key : keys) {
+            var set = new KeyCommand.Set(KeyPaths.of(key), new Content.Value(Bytes.of("x")), Expiry.NEVER);
+            state = state.apply(new Command.V2Write(set, NOW)).next();
+        }
     }
 
     @Test

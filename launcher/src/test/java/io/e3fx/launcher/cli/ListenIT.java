@@ -116,12 +116,19 @@ class ListenIT {
                 echo "rebound=$(code curl -H 'Host: rebound.test' "$ETCDCTL_ENDPOINTS/version")"
                 echo "token=$(code $curl -H "$token" -H 'Host: 127.0.0.1' "$E3FX_LISTEN_ENDPOINTS/e3fx/v1/admin/faults")"
                 echo "local=$(code curl -H "$token" "$ETCDCTL_ENDPOINTS/e3fx/v1/admin/faults")"
+                $curl -s "$E3FX_LISTEN_ENDPOINTS/v2/machines"; echo
                 $curl -s "http://10.99.0.1:${E3FX_CONTROL_URL##*:}"; echo "control=$?"
                 """);
 
         assertThat(run("\"$@\" run -m 1 --listen 0.0.0.0 --insecure -- sh -u suite")
                         .out())
-                .containsSubsequence("put=201", "rebound=421", "token=403", "local=200", "control=7");
+                .containsSubsequence(
+                        "put=201",
+                        "rebound=421",
+                        "token=403",
+                        "local=200",
+                        "http://host.docker.internal:",
+                        "control=7");
     }
 
     /** Runs a script on the host, with e3fx as {@code "$@"}. */

@@ -58,6 +58,17 @@ public record ClusterMember(
         return new ClusterMember(id, name, peerUrls, List.of(), Optional.empty(), 0, Suffrage.VOTER);
     }
 
+    /**
+     * Returns the client URLs to list for a client.
+     *
+     * @param sharedHost the host at which that client reaches a shared local cluster; it replaces 127.0.0.1
+     */
+    public List<MemberUrl> clientUrlsAt(Optional<String> sharedHost) {
+        return clientUrls.stream()
+                .map(url -> sharedHost.map(url::reachedAt).orElse(url))
+                .toList();
+    }
+
     /** {@return whether the member has started, which, as in etcd, means that it has a name} */
     public boolean isStarted() {
         return !name.isEmpty();

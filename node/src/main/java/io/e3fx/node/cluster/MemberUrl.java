@@ -80,6 +80,16 @@ public record MemberUrl(String text) implements Comparable<MemberUrl> {
         return Integer.parseInt(text.substring(text.lastIndexOf(':') + 1));
     }
 
+    /**
+     * Returns this URL with {@code host} in place of 127.0.0.1. It stays as it is if it names another host, or if
+     * {@code host} is invalid.
+     */
+    MemberUrl reachedAt(String host) {
+        boolean needsBrackets = host.contains(":") && !host.startsWith("[");
+        String moved = text.replace("//127.0.0.1:", "//" + (needsBrackets ? "[" + host + "]" : host) + ":");
+        return problem(moved).isEmpty() ? new MemberUrl(moved) : this;
+    }
+
     @Override
     public int compareTo(MemberUrl other) {
         return text.compareTo(other.text);

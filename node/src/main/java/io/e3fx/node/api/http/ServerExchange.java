@@ -7,6 +7,7 @@ import io.e3fx.node.api.http.connection.AdminReach;
 import io.e3fx.node.api.http.connection.ClientCertificate;
 import io.e3fx.node.api.http.connection.ClientEndPoint;
 import io.e3fx.node.api.http.connection.DisconnectNotifier;
+import io.e3fx.node.api.http.connection.SharedHost;
 import io.e3fx.node.faults.ClientFaults;
 import io.e3fx.node.stats.ClientStats;
 import io.e3fx.node.stats.RecordedCall;
@@ -75,6 +76,11 @@ public final class ServerExchange {
     /** Returns whether the request's connection may use the admin API and the admin token. */
     public boolean mayAdminister() {
         return AdminReach.includes(request);
+    }
+
+    /** Returns the host that the client has used, if this is a member of a shared local cluster. */
+    public Optional<String> sharedHost() {
+        return SharedHost.of(request);
     }
 
     public static ClientStats.Origin origin(Request request) {

@@ -64,7 +64,7 @@ final class MembersEndpoint {
         switch (exchange.method()) {
             case "GET", "HEAD" -> {
                 String urls = context.state().membership().members().stream()
-                        .flatMap(member -> member.clientUrls().stream())
+                        .flatMap(member -> member.clientUrlsAt(exchange.sharedHost()).stream())
                         .map(MemberUrl::text)
                         .sorted()
                         .collect(Collectors.joining(", "));
@@ -89,15 +89,16 @@ final class MembersEndpoint {
     private void get(ServerExchange exchange, Membership membership) {
         switch (exchange.target().path().substring(PREFIX.length())) {
             case "", "/" -> {
-                List<JsonObject> members =
-                        membership.members().stream().map(MembersEndpoint::json).toList();
+                List<JsonObject> members = membership.members().stream()
+                        .map(member -> json(member, exchange))
+                        .toList();
                 respond(exchange, 200, JsonObject.EMPTY.with("members", members));
             }
             case "/leader" -> {
                 Optional<ClusterMember> leader =
                         context.consensus().leadership().leader().flatMap(membership::member);
                 if (leader.isPresent()) {
-                    respond(exchange, 200, json(leader.get()));
+                    respond(exchange, 200, json(leader.get(), exchange));
                 } else {
                     exchange.respondMessage(503, "During election");
                 }
@@ -112,7 +113,7 @@ final class MembersEndpoint {
         request(
                 exchange,
                 new Command.AddMember(id, peerUrls, now),
-                () -> respond(exchange, 201, json(ClusterMember.unstarted(id, "", peerUrls))));
+                () -> respond(exchange, 201, json(ClusterMember.unstarted(id, "", peerUrls), exchange)));
     }
 
     private void updatePeerUrls(ServerExchange exchange, MemberId id, List<MemberUrl> peerUrls) {
@@ -193,7 +194,7 @@ final class MembersEndpoint {
         exchange.respondText(status, ContentType.JSON, json + "\n");
     }
 
-    private static JsonObject json(ClusterMember member) {
+    private static JsonObject json(ClusterMember member, ServerExchange exchange) {
         return JsonObject.EMPTY
                 .with("id", member.id().text())
                 .with("name", member.name())
@@ -202,6 +203,8 @@ final class MembersEndpoint {
                         member.peerUrls().stream().map(MemberUrl::text).toList())
                 .with(
                         "clientURLs",
-                        member.clientUrls().stream().map(MemberUrl::text).toList());
+                        member.clientUrlsAt(exchange.sharedHost()).stream()
+                                .map(MemberUrl::text)
+                                .toList());
     }
 }

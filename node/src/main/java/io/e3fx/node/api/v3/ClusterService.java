@@ -68,7 +68,7 @@ final class ClusterService {
                 responder,
                 applied -> responder.send(MemberListResponse.newBuilder()
                         .setHeader(header(applied))
-                        .addAllMembers(members(applied))
+                        .addAllMembers(members(applied, call))
                         .build()));
     }
 
@@ -88,9 +88,9 @@ final class ClusterService {
                 responder,
                 applied -> MemberAddResponse.newBuilder()
                         .setHeader(header(applied))
-                        .setMember(message(ClusterMember.unstarted(id, "", peerUrls.get())).toBuilder()
+                        .setMember(message(ClusterMember.unstarted(id, "", peerUrls.get()), call).toBuilder()
                                 .setIsLearner(request.getIsLearner()))
-                        .addAllMembers(members(applied))
+                        .addAllMembers(members(applied, call))
                         .build());
     }
 
@@ -102,7 +102,7 @@ final class ClusterService {
                 responder,
                 applied -> MemberRemoveResponse.newBuilder()
                         .setHeader(header(applied))
-                        .addAllMembers(members(applied))
+                        .addAllMembers(members(applied, call))
                         .build());
     }
 
@@ -121,7 +121,7 @@ final class ClusterService {
                 responder,
                 applied -> MemberUpdateResponse.newBuilder()
                         .setHeader(header(applied))
-                        .addAllMembers(members(applied))
+                        .addAllMembers(members(applied, call))
                         .build());
     }
 
@@ -133,7 +133,7 @@ final class ClusterService {
                 responder,
                 applied -> MemberPromoteResponse.newBuilder()
                         .setHeader(header(applied))
-                        .addAllMembers(members(applied))
+                        .addAllMembers(members(applied, call))
                         .build());
     }
 
@@ -183,19 +183,19 @@ final class ClusterService {
         return context.header(applied, 0);
     }
 
-    private static List<io.e3fx.messages.Member> members(Applied applied) {
+    private static List<io.e3fx.messages.Member> members(Applied applied, Call call) {
         return applied.state().membership().members().stream()
-                .map(ClusterService::message)
+                .map(member -> message(member, call))
                 .toList();
     }
 
-    private static io.e3fx.messages.Member message(ClusterMember member) {
+    private static io.e3fx.messages.Member message(ClusterMember member, Call call) {
         return io.e3fx.messages.Member.newBuilder()
                 .setID(member.id().value())
                 .setName(member.name())
                 .setIsLearner(member.isLearner())
                 .addAllPeerURLs(texts(member.peerUrls()))
-                .addAllClientURLs(texts(member.clientUrls()))
+                .addAllClientURLs(texts(member.clientUrlsAt(call.sharedHost())))
                 .build();
     }
 

@@ -182,6 +182,11 @@ final class RecordedStream<Q extends Message, R extends Message> implements Bidi
     }
 
     @Override
+    public Optional<String> sharedHost() {
+        return call.sharedHost();
+    }
+
+    @Override
     public Optional<String> certificateUser() {
         return call.certificateUser();
     }

@@ -37,6 +37,11 @@ public interface Call {
         return ClientStats.Origin.UNKNOWN;
     }
 
+    /** Returns the host that the client has used, if this is a member of a shared local cluster. */
+    default Optional<String> sharedHost() {
+        return Optional.empty();
+    }
+
     /** Records the authenticated user of this call for the client statistics. */
     default void authenticated(String user) {}
 

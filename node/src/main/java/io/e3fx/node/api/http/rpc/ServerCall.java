@@ -7,6 +7,7 @@ import io.e3fx.node.api.http.Resources;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.api.http.StatusCode;
 import io.e3fx.node.api.http.connection.DisconnectNotifier;
+import io.e3fx.node.api.http.connection.SharedHost;
 import io.e3fx.node.faults.ClientFaults;
 import io.e3fx.node.stats.ClientStats;
 import java.time.Duration;
@@ -114,6 +115,11 @@ public final class ServerCall<Q, R extends Message> extends IteratingCallback im
     @Override
     public Optional<String> certificateUser() {
         return wire.certificateUser();
+    }
+
+    @Override
+    public Optional<String> sharedHost() {
+        return SharedHost.of(request);
     }
 
     @Override

@@ -184,8 +184,8 @@ final class Node implements AutoCloseable {
         StoreFeed feed = new StoreFeed(settings.timing().requestTimeout());
         NodeConfig.V3Api v3 = config.access().v3Api();
         int maxRequestBytes = maxRequestBytes(v3.maxRequestBytes(), heap);
-        AfterReplay warnings = new AfterReplay(new StateListeners(
-                new AlarmLog(), new UnprotectedKeyspaceLog(config.access().v2Api())));
+        AfterReplay warnings =
+                new AfterReplay(new StateListeners(new AlarmLog(), new UnprotectedKeyspaceLog(v2Availability(config))));
         RaftConsensus consensus = closeOnStop(new RaftConsensus(
                 settings,
                 maxRequestBytes,
@@ -213,7 +213,10 @@ final class Node implements AutoCloseable {
         AdminLearners learners =
                 new AdminLearners(consensus.memberChanges(), config.cluster().maxLearners(), member.clock());
         List<Api> apis = List.of(
-                new AdminEndpoint(member, faults, new AdminGuard(token, v2::requireRootUser), learners), v2, metrics);
+                new AdminEndpoint(
+                        member, faults, new AdminGuard(token, v2::requireRootUser), learners, v2::unprotectedKeyspace),
+                v2,
+                metrics);
 
         closeOnStop(new ApiServer(
                         apiSettings,
@@ -385,6 +388,7 @@ final class Node implements AutoCloseable {
     private static V2Api.Availability v2Availability(NodeConfig config) {
         return switch (config.access().v2Api()) {
             case SERVED -> V2Api.Availability.SERVED;
+            case OPEN -> V2Api.Availability.OPEN;
             case OFF -> V2Api.Availability.OFF;
         };
     }

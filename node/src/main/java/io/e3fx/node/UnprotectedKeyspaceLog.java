@@ -1,6 +1,6 @@
 package io.e3fx.node;
 
-import io.e3fx.node.config.NodeConfig;
+import io.e3fx.node.api.v2.V2Api;
 import io.e3fx.node.machine.Applied;
 import io.e3fx.node.machine.EtcdApi;
 import io.e3fx.node.machine.StateListener;
@@ -12,11 +12,11 @@ import org.slf4j.LoggerFactory;
 final class UnprotectedKeyspaceLog implements StateListener {
     private static final Logger log = LoggerFactory.getLogger(UnprotectedKeyspaceLog.class);
 
-    private final boolean servesV2;
+    private final V2Api.Availability v2;
     private volatile Optional<EtcdApi> reported = Optional.empty();
 
-    UnprotectedKeyspaceLog(NodeConfig.V2Api v2Api) {
-        servesV2 = v2Api == NodeConfig.V2Api.SERVED;
+    UnprotectedKeyspaceLog(V2Api.Availability v2) {
+        this.v2 = v2;
     }
 
     @Override
@@ -26,8 +26,7 @@ final class UnprotectedKeyspaceLog implements StateListener {
 
     @Override
     public void replaced(Applied applied) {
-        Optional<EtcdApi> unprotected =
-                EtcdApi.unprotected(applied.state()).filter(api -> servesV2 || api != EtcdApi.V2);
+        Optional<EtcdApi> unprotected = v2.unprotectedKeyspace(applied.state());
         if (unprotected.equals(reported)) {
             return;
         }
@@ -44,6 +43,6 @@ final class UnprotectedKeyspaceLog implements StateListener {
                 api.text(),
                 api.other().text(),
                 api.text(),
-                api == EtcdApi.V2 ? ", or start members with --enable-v2=false" : "");
+                api == EtcdApi.V2 ? ", or start members without --enable-v2" : "");
     }
 }

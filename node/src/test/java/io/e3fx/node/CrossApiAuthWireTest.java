@@ -35,7 +35,11 @@ class CrossApiAuthWireTest {
 
     @BeforeEach
     void start() throws IOException {
-        node = InMemoryNode.start();
+        setUp(InMemoryNode.start());
+    }
+
+    private void setUp(InMemoryNode started) {
+        node = started;
         for (String user : List.of("root", "ann")) {
             apply(new V2AuthChange.PutUser(user, Optional.of(new V2PasswordHash(hash("v2"))), TextList.ABSENT));
             apply(new V3AuthChange.AddUser(user, Optional.of(new V3PasswordHash(hash("v3")))));
@@ -114,12 +118,58 @@ class CrossApiAuthWireTest {
     }
 
     @Test
-    void v3AuthDoesNotProtectV2KeysOrListings() throws IOException {
+    void v3AuthDoesNotProtectV2Listings() throws IOException {
         enable("v3");
 
-        for (String path : List.of("keys", "members", "auth/users", "auth/users/ann")) {
+        for (String path : List.of("members", "auth/users", "auth/users/ann")) {
             assertThat(send("GET", "/v2/" + path, "", "").status()).as(path).isEqualTo(200);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PUT, /a?value=2", "POST, /dir", "DELETE, /a", "GET, /a", "GET, /a?wait=true&waitIndex=1"})
+    void v2KeysRequireV3RootWhileOnlyV3HasAuth(String method, String key) throws IOException {
+        assertThat(send("PUT", "/v2/keys/a?value=1", "", "").status()).isEqualTo(201);
+        enable("v3");
+
+        for (String user : List.of("", "ann:v3", "root:v2", "unknown:v3")) {
+            RawClient.Response denied = send(method, "/v2/keys" + key, "", basic(user));
+            assertThat(denied.status()).as(user).isEqualTo(401);
+            assertThat(denied.body()).contains("\"errorCode\":110", "v3 user with the root role");
+        }
+        assertThat(send(method, "/v2/keys" + key, "", basic("root:v3")).status())
+                .isBetween(200, 201);
+        assertThat(send("GET", "/v2/auth/enable", "", "").body()).contains("\"v3RootRequired\":true");
+        assertThat(unprotectedKeyspace()).doesNotContain("v2");
+    }
+
+    @Test
+    void cachedV3RootLoginEndsWithItsPassword() throws IOException {
+        enable("v3");
+        assertThat(acceptingApis("root:v3")).isEqualTo("v2v3");
+        assertThat(acceptingApis("root:wrong")).isEmpty();
+
+        assertThat(changePassword("v3", "root:v3")).isEqualTo(200);
+
+        assertThat(acceptingApis("root:v3")).isEmpty();
+        assertThat(acceptingApis("root:second")).isEqualTo("v2v3");
+    }
+
+    @Test
+    void explicitEnableV2LeavesTheKeysOpenButNotTheMembers() throws IOException {
+        node.close();
+        setUp(InMemoryNode.startWithOpenV2());
+        enable("v3");
+
+        assertThat(send("PUT", "/v2/keys/a?value=1", "", "").status()).isEqualTo(201);
+        assertThat(send("GET", "/v2/auth/enable", "", "").body()).isEqualTo("{\"enabled\":false}\n");
+        assertThat(unprotectedKeyspace()).contains("\"v2\"");
+        assertThat(send("POST", "/v2/members", MEMBER, "").status()).isEqualTo(401);
+    }
+
+    private String unprotectedKeyspace() throws IOException {
+        return send("GET", "/e3fx/v1/admin/auth", "", "Bearer " + InMemoryNode.TOKEN)
+                .body();
     }
 
     @Test

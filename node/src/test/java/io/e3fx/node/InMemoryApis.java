@@ -55,7 +55,12 @@ public final class InMemoryApis {
         V2Api v2 = new V2Api(member, changes(member), hub, offer, limits, token::isPresentedBy);
         AdminGuard guard = new AdminGuard(token, v2::requireRootUser);
         return List.of(
-                new AdminEndpoint(member, faults, guard, new AdminLearners(changes(member), 1, member.clock())),
+                new AdminEndpoint(
+                        member,
+                        faults,
+                        guard,
+                        new AdminLearners(changes(member), 1, member.clock()),
+                        v2::unprotectedKeyspace),
                 v2,
                 new MetricsApi(member, hub::watchers, feed::watchers));
     }

@@ -129,8 +129,21 @@ public final class InMemoryNode implements AutoCloseable {
                 new Readiness(REQUEST_TIMEOUT)));
     }
 
+    /** Starts a member that advertises the URL, as one of a shared local cluster or as any other. */
+    public static InMemoryNode startAdvertising(String url, boolean isShared) throws IOException {
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        var listener = new ApiSettings.Listener(address, Optional.empty(), ApiSettings.Protocols.ALL, isShared);
+        return start(
+                new ApiSettings(List.of(listener), List.of(new MemberUrl(url)), ApiSettings.Access.DEFAULT),
+                V2Api.Availability.SERVED);
+    }
+
     public static InMemoryNode startWithoutV2() throws IOException {
         return start(settings(0, Optional.empty()), V2Api.Availability.OFF);
+    }
+
+    public static InMemoryNode startWithOpenV2() throws IOException {
+        return start(settings(0, Optional.empty()), V2Api.Availability.OPEN);
     }
 
     private static InMemoryNode start(ApiSettings settings, V2Api.Availability offer) throws IOException {

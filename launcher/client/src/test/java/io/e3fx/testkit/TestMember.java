@@ -77,7 +77,7 @@ public final class TestMember {
                 stats.metrics(),
                 apis.http(
                         member,
-                        flags.servesV2() ? V2Api.Availability.SERVED : V2Api.Availability.OFF,
+                        flags.servesV2() ? V2Api.Availability.OPEN : V2Api.Availability.OFF,
                         V2Limits.DEFAULT,
                         Optional.empty()),
                 apis.grpc(member, replica, limits, auth),

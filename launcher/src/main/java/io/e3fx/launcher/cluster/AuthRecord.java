@@ -4,6 +4,7 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.v2.AuthClient.Protection;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.files.ClusterFiles;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
@@ -106,7 +107,7 @@ public record AuthRecord(Path folder) {
             if (cluster.quorum().hasMajority()) {
                 try (V2Client guest = new V2Client(
                         List.of(member.endpoint()), access.guestOptions().withLimits(limits))) {
-                    return guest.auth().isEnabled().value()
+                    return guest.auth().protection().value() != Protection.NONE
                             || new MemberAdmin(member, limits)
                                     .unprotectedKeyspace()
                                     .isPresent();

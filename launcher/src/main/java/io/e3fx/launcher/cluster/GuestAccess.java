@@ -3,6 +3,7 @@ package io.e3fx.launcher.cluster;
 import io.e3fx.client.ClientLimits;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
+import io.e3fx.client.v2.AuthClient.Protection;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.launcher.cluster.files.ClusterSecrets;
 import io.e3fx.launcher.cluster.spec.ClusterLayout;
@@ -20,7 +21,7 @@ public final class GuestAccess {
         return !layout.settings().security().auth() || new ClusterSecrets(layout.access()).isAuthManual();
     }
 
-    /** Returns whether the first member that responds has auth disabled for v2 or v3. */
+    /** Returns whether the first member that responds serves the v2 or v3 keys without auth. */
     public static boolean isAuthDisabled(ClusterLayout layout, List<Endpoint> running) throws InterruptedException {
         ClientLimits limits = layout.access().reportLimits();
         for (MemberLayout member : layout.members().stream()
@@ -28,7 +29,7 @@ public final class GuestAccess {
                 .toList()) {
             try (V2Client guest = new V2Client(
                     List.of(member.endpoint()), layout.access().guestOptions().withLimits(limits))) {
-                return !guest.auth().isEnabled().value()
+                return guest.auth().protection().value() == Protection.NONE
                         || new MemberAdmin(member, limits).unprotectedKeyspace().isPresent();
             } catch (IOException | EtcdException _) {
                 // Ask the next member.

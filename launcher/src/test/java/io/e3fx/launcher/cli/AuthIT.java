@@ -29,8 +29,8 @@ public class AuthIT {
     private Path home;
 
     @ParameterizedTest
-    @CsvSource({"v2, v3", "v3, v2"})
-    void commandsNeedNoPasswordAndReportTheUnprotectedKeyspace(String enabled, String open) throws Exception {
+    @CsvSource({"v2", "v3"})
+    void commandsNeedNoPasswordAndReportAnUnprotectedKeyspace(String enabled) throws Exception {
         Path folder = ClusterFixture.prepare(home.resolve("clusters").resolve("default"));
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
             cluster.start();
@@ -46,20 +46,25 @@ public class AuthIT {
                     .contains("e3fx save FILE");
             enableAuth(first, enabled);
 
-            String warning = "the " + open + " keyspace is unprotected";
-            assertThat(run("status")).contains(warning);
-            assertThat(run("status", "--json")).contains("\"unprotectedKeyspace\":\"" + open + "\"");
+            // v3's auth also protects the v2 keys, but not the other way round.
+            boolean isV3Open = enabled.equals("v2");
+            String warning = "the v3 keyspace is unprotected";
+            assertThat(run("status").contains("keyspace is unprotected")).isEqualTo(isV3Open);
+            assertThat(run("status", "--json")).contains("\"unprotectedKeyspace\":" + (isV3Open ? "\"v3\"" : "null"));
             run("save", home.resolve("saved").toString());
 
             run("remove", "etcd3", "--yes");
             run("add");
-            assertThat(Files.readString(first.logFile())).containsOnlyOnce(warning);
+            assertThat(Files.readAllLines(first.logFile()))
+                    .filteredOn(line -> line.contains("keyspace is unprotected"))
+                    .hasSize(isV3Open ? 1 : 0)
+                    .allMatch(line -> line.contains(warning));
         }
     }
 
     @ParameterizedTest
     @CsvSource({"2, 3, --user", "3, 2, --username"})
-    void authEnableWarnsUntilBothApisHaveAuth(String first, String second, String userOption) throws Exception {
+    void authEnableWarnsWhileKeysStayOpen(String first, String second, String userOption) throws Exception {
         Path folder = ClusterFixture.prepare(home.resolve("clusters").resolve("default"));
         try (LocalCluster cluster = LocalCluster.open(folder, NodeRuntime.find(), _ -> {})) {
             cluster.start();
@@ -67,12 +72,17 @@ public class AuthIT {
             String endpoints =
                     "--endpoints=" + cluster.layout().members().getFirst().endpoint();
 
-            assertThat(enableWithCtl(first, endpoints))
-                    .contains(
-                            "the v" + second + " keys stay open",
-                            "ETCDCTL_API=" + second + " and " + userOption + " root",
-                            "auth enable",
-                            "role revoke guest");
+            String warnings = enableWithCtl(first, endpoints);
+            if (first.equals("3")) {
+                assertThat(warnings).as("v3's auth also protects the v2 keys").isEmpty();
+            } else {
+                assertThat(warnings)
+                        .contains(
+                                "the v3 keys stay open",
+                                "ETCDCTL_API=3 and --user root",
+                                "auth enable",
+                                "role revoke guest");
+            }
             assertThat(enableWithCtl(second, endpoints + " " + userOption + " root:p")
                             .lines())
                     .hasSize(second.equals("2") ? 1 : 0)
@@ -84,9 +94,10 @@ public class AuthIT {
             run("kill", "etcd1");
             run("start", "etcd1");
             cluster.awaitReady(TIMEOUT);
-            assertThat(Files.readString(cluster.layout().members().getFirst().logFile()))
+            assertThat(Files.readAllLines(cluster.layout().members().getFirst().logFile()))
                     .as("the replay of the Raft log repeats no warning")
-                    .containsOnlyOnce("keyspace is unprotected");
+                    .filteredOn(line -> line.contains("keyspace is unprotected"))
+                    .hasSize(first.equals("2") ? 1 : 0);
         }
     }
 

@@ -64,7 +64,7 @@ class JsonFieldsIT {
                     "POST",
                     "/v3/maintenance/alarm",
                     "{\"action\":\"ACTIVATE\",\"alarm\":\"CORRUPT\",\"memberID\":1}");
-            AuthIT.enableAuth(cluster.layout().members().getFirst(), "v3");
+            AuthIT.enableAuth(cluster.layout().members().getFirst(), "v2");
             injectFaults(cluster.layout().members());
             collectShapes();
             cluster.commandReceiver().executeCommand(new ClusterCommand.Kill("etcd2"));

@@ -54,11 +54,18 @@ final class ConfigAssembly {
                 settings.value(Flags.LOCAL_CLUSTER),
                 TlsAssembly.client(settings, clientUrls, forClients),
                 TlsAssembly.peer(settings, urls.listenPeer(), forPeers),
-                settings.value(Flags.ENABLE_V2) ? V2Api.SERVED : V2Api.OFF,
+                v2Api(settings),
                 V3Flags.api(settings),
                 ClientFlags.grpc(settings),
                 ClientFlags.auth(settings),
                 Stream.concat(forClients.stream(), forPeers.stream()).toList());
+    }
+
+    private static V2Api v2Api(FlagValues settings) {
+        if (!settings.value(Flags.ENABLE_V2)) {
+            return V2Api.OFF;
+        }
+        return settings.isGiven(Flags.ENABLE_V2) ? V2Api.OPEN : V2Api.SERVED;
     }
 
     private static Operation operation(FlagValues settings) throws ConfigException {

@@ -133,7 +133,11 @@ final class Flags {
             "Reject membership changes that would cause quorum loss.");
 
     static final Flag<Boolean> ENABLE_V2 = TABLE.define(
-            "enable-v2", FlagTypes.SWITCH, "true", ACCESS, "Serve the v2 API (etcd's own default is false).");
+            "enable-v2",
+            FlagTypes.SWITCH,
+            "true",
+            ACCESS,
+            "Serve the v2 API. If set explicitly, v3 auth leaves the v2 keys open, as in etcd.");
     static final Flag<List<String>> CORS = TABLE.define(
             "cors",
             FlagTypes.ORIGINS,
@@ -200,7 +204,8 @@ final class Flags {
             FlagTypes.SWITCH,
             "false",
             PROCESS,
-            "Serve the admin API only at 127.0.0.1, and check host names on all addresses as on loopback.");
+            "Serve the admin API only at 127.0.0.1, check host names on all addresses as on loopback, and list client"
+                    + " URLs of 127.0.0.1 with the request's host.");
     static final Flag<Boolean> VERSION =
             TABLE.define("version", FlagTypes.SWITCH, "false", PROCESS, "Print the versions and exit.");
     static final Flag<Boolean> HELP =

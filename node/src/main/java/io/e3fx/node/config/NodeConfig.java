@@ -160,7 +160,10 @@ public record NodeConfig(String name, Urls urls, Storage storage, Cluster cluste
 
     /** Whether the v2 API is served. */
     public enum V2Api {
+        /** The default. While only v3 has auth enabled, v2 keys require a v3 root user. */
         SERVED,
+        /** Enabled explicitly. As in etcd, v3 auth does not protect the v2 keys. */
+        OPEN,
         /** v2 requests get a 404 response. */
         OFF
     }

@@ -50,6 +50,7 @@ class ConfigFileTest {
                 "--advertise-client-urls=http://h:1",
                 "--initial-cluster=x=http://localhost:2380",
                 "--strict-reconfig-check=false",
+                "--enable-v2",
                 "--cors=http://a.example");
 
         assertThat(byFile).isEqualTo(byFlags);
@@ -115,6 +116,7 @@ class ConfigFileTest {
                                 Map.of(),
                                 "--snapshot-count=10000",
                                 "--strict-reconfig-check=false",
+                                "--enable-v2",
                                 "--auto-compaction-retention=1")
                         .config());
     }

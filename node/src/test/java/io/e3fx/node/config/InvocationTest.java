@@ -279,6 +279,12 @@ class InvocationTest {
     }
 
     @Test
+    void onlyExplicitEnableV2LeavesV2OpenUnderV3Auth() throws Exception {
+        assertThat(config("--name=a").access().v2Api()).isEqualTo(V2Api.SERVED);
+        assertThat(config("--enable-v2").access().v2Api()).isEqualTo(V2Api.OPEN);
+    }
+
+    @Test
     void ignoresTrailingDoubleDash() throws Exception {
         assertThat(config("--name", "x", "--").name()).isEqualTo("x");
     }

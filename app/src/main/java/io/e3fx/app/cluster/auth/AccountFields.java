@@ -163,7 +163,7 @@ final class AccountFields {
         String alone = ui.texts()
                 .join(
                         action == Action.ENABLE ? ui.text("ENABLE.anonymous") : "",
-                        other.map(keyspace -> ui.text(action + ".other", keyspace))
+                        other.map(keyspace -> effectOn(keyspace, action, isLocal))
                                 .orElse(""));
         if (isLocal && action == Action.DISABLE) {
             form.paragraph(ui.text("DISABLE.both"));
@@ -177,6 +177,11 @@ final class AccountFields {
         } else {
             form.paragraph(alone);
         }
+    }
+
+    private String effectOn(String otherKeyspace, Action action, boolean isLocal) {
+        boolean coversV2 = isLocal && action == Action.ENABLE && otherKeyspace.equals("v2");
+        return coversV2 ? ui.text("ENABLE.v2NeedsRoot") : ui.text(action + ".other", otherKeyspace);
     }
 
     AccountForm read() {

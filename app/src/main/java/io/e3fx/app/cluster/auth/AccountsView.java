@@ -267,7 +267,7 @@ final class AccountsView extends BorderPane {
         });
         String enabled = currentUser.map(this::signedInAs).orElse(ui.text("on"));
         state.setText(now.accounts()
-                .map(read -> read.isEnabled() ? enabled : ui.text("off"))
+                .map(read -> read.isEnabled() ? enabled : ui.text(read.requiresV3Root() ? "v3Root" : "off"))
                 .orElse(poll.failureProperty().get().isPresent() ? "" : page.text("tree.loading")));
         Stream<String> obstacles = Stream.of(Action.values())
                 .flatMap(action -> now.disabledReason(action).stream())
@@ -284,7 +284,7 @@ final class AccountsView extends BorderPane {
             return "";
         }
         if (!accounts().isEnabled()) {
-            return ui.text("path.off");
+            return accounts().requiresV3Root() ? "" : ui.text("path.off");
         }
         if (accounts().scope() != Accounts.Scope.ALL) {
             return ui.text("path.hidden");

@@ -9,8 +9,9 @@ import java.util.Optional;
  * @param isEnabled whether authentication is enabled; if not, access is unrestricted
  * @param users sorted by name
  * @param roles sorted by name
+ * @param requiresV3Root whether the v2 keys require a v3 root user, because only v3 has auth enabled
  */
-public record Accounts(boolean isEnabled, Scope scope, List<User> users, List<Role> roles) {
+public record Accounts(boolean isEnabled, Scope scope, List<User> users, List<Role> roles, boolean requiresV3Root) {
 
     /** The accounts that the current user may see. */
     public enum Scope {
@@ -27,6 +28,10 @@ public record Accounts(boolean isEnabled, Scope scope, List<User> users, List<Ro
     public Accounts {
         users = List.copyOf(users);
         roles = List.copyOf(roles);
+    }
+
+    public Accounts(boolean isEnabled, Scope scope, List<User> users, List<Role> roles) {
+        this(isEnabled, scope, users, roles, false);
     }
 
     public Optional<User> user(String name) {

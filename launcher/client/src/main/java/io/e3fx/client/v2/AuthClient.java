@@ -26,6 +26,19 @@ public final class AuthClient {
         return failover.executeJson(Request.get("/v2/auth/enable"), AuthCodec::enabled);
     }
 
+    /** What restricts access to the v2 keys. */
+    public enum Protection {
+        NONE,
+        V2_AUTH,
+        /** Only v3 has auth enabled, and this e3fx member admits only its root users. */
+        V3_ROOT
+    }
+
+    /** Like {@link #isEnabled}, this needs no login. */
+    public Reply<Protection> protection() throws EtcdException, InterruptedException {
+        return failover.executeJson(Request.get("/v2/auth/enable"), AuthCodec::protection);
+    }
+
     /** Enables authentication. Rejected if it is already enabled or there is no {@code root} user. */
     public Reply<Boolean> enable() throws EtcdException, InterruptedException {
         return switchTo(Request.Method.PUT);

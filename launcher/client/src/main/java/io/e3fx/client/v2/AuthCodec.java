@@ -18,6 +18,13 @@ final class AuthCodec {
         return json.isTrue("enabled");
     }
 
+    static AuthClient.Protection protection(JsonObject json) {
+        if (enabled(json)) {
+            return AuthClient.Protection.V2_AUTH;
+        }
+        return json.isTrue("v3RootRequired") ? AuthClient.Protection.V3_ROOT : AuthClient.Protection.NONE;
+    }
+
     static List<User> users(JsonObject json) {
         return json.list("users", JsonObject.class).stream()
                 .map(AuthCodec::user)

@@ -32,13 +32,15 @@ final class V2AccountAccess implements AccountAccess {
 
     @Override
     public Accounts read() throws EtcdException, InterruptedException {
-        boolean isOn = auth.isEnabled().value();
+        AuthClient.Protection protection = auth.protection().value();
+        boolean isOn = protection == AuthClient.Protection.V2_AUTH;
         try {
             return new Accounts(
                     isOn,
                     Accounts.Scope.ALL,
                     auth.users().value(),
-                    auth.roles().value().stream().map(V2AccountAccess::role).toList());
+                    auth.roles().value().stream().map(V2AccountAccess::role).toList(),
+                    protection == AuthClient.Protection.V3_ROOT);
         } catch (RejectedException rejected) {
             if (rejected.error().httpStatus() != UNAUTHORIZED) {
                 throw rejected;

@@ -5,6 +5,7 @@ import io.e3fx.client.EtcdException;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.transport.RequestListener;
+import io.e3fx.client.v2.AuthClient.Protection;
 import io.e3fx.client.v2.AuthRole;
 import io.e3fx.client.v2.V2Client;
 import io.e3fx.client.v3.V3Client;
@@ -28,7 +29,7 @@ public final class OpenKeyspaceWarning {
 
     public static Optional<String> ofV2(Endpoint member, ClientOptions options) throws InterruptedException {
         try (V2Client client = new V2Client(List.of(member), options)) {
-            return client.auth().isEnabled().value()
+            return client.auth().protection().value() != Protection.NONE
                     ? Optional.empty()
                     : Optional.of(text(2, "--username") + ", and then " + REVOKE_GUEST);
         } catch (EtcdException _) {

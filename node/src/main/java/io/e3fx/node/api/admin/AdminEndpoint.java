@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,18 +47,25 @@ public final class AdminEndpoint implements Api {
     private final AdminGuard guard;
     private final RootSetup root;
     private final AdminLearners learners;
+    private final Function<State, Optional<EtcdApi>> unprotectedKeyspace;
 
     /**
      * Creates the admin endpoint of {@code member}.
      *
      * @param faults empty if fault injection is disabled
+     * @param unprotectedKeyspace finds the keyspace that this member serves to everyone, although the other has auth
      */
     public AdminEndpoint(
-            ServedMember member, Optional<FaultInjection> faults, AdminGuard guard, AdminLearners learners) {
+            ServedMember member,
+            Optional<FaultInjection> faults,
+            AdminGuard guard,
+            AdminLearners learners,
+            Function<State, Optional<EtcdApi>> unprotectedKeyspace) {
         this.member = member;
         this.faults = new AdminFaults(faults, new StoreFaults(member));
         this.guard = guard;
         this.learners = learners;
+        this.unprotectedKeyspace = unprotectedKeyspace;
         this.root = new RootSetup(member);
     }
 
@@ -100,7 +108,7 @@ public final class AdminEndpoint implements Api {
     }
 
     private void auth(ServerExchange exchange) {
-        Optional<String> keyspace = EtcdApi.unprotected(state()).map(EtcdApi::text);
+        Optional<String> keyspace = unprotectedKeyspace.apply(state()).map(EtcdApi::text);
         exchange.respondJson(
                 200, JsonObject.EMPTY.with("unprotectedKeyspace", keyspace).withoutNulls());
     }

@@ -13,6 +13,7 @@ import io.e3fx.node.v2.StoreError;
 import io.e3fx.node.v2.V2ErrorCode;
 import io.e3fx.node.v2.V2User;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,11 +34,13 @@ final class AccessControl {
     private final Consensus consensus;
     private final Passwords passwords;
     private final RootCheck v3Root;
+    private final V2Api.Availability availability;
 
-    AccessControl(Consensus consensus, Passwords passwords) {
+    AccessControl(Consensus consensus, Passwords passwords, V2Api.Availability availability) {
         this.consensus = consensus;
         this.passwords = passwords;
-        this.v3Root = new RootCheck(EtcdApi.V3, passwords.bcrypt());
+        this.v3Root = new RootCheck(EtcdApi.V3, this::checkV3Password);
+        this.availability = availability;
     }
 
     /** The permission that a request requires. */
@@ -47,8 +50,14 @@ final class AccessControl {
         record RootRole() implements Requirement {}
     }
 
-    boolean isAuthDisabled() {
-        return !auth().isEnabled();
+    /** Whether keys can be accessed without any check. */
+    boolean areKeysOpen() {
+        State state = consensus.applied().state();
+        return !state.v2().auth().isEnabled() && !keysRequireV3Root(state);
+    }
+
+    boolean keysRequireV3Root(State state) {
+        return availability == V2Api.Availability.SERVED && EtcdApi.V2.isUnprotected(state);
     }
 
     /**
@@ -56,19 +65,29 @@ final class AccessControl {
      * 110.
      */
     void requireKey(ServerExchange exchange, AccessRequest access, Runnable granted) {
-        require(exchange, new Requirement.KeyAccess(access), granted);
+        State state = consensus.applied().state();
+        if (keysRequireV3Root(state)) {
+            var denial = new StoreError(V2ErrorCode.UNAUTHORIZED, Bytes.of(INSUFFICIENT + ": " + v3Root.denial()), 0);
+            requireV3Root(exchange, state, () -> ErrorResponse.send(exchange, denial), granted);
+        } else {
+            require(exchange, state.v2().auth(), new Requirement.KeyAccess(access), granted);
+        }
     }
 
     /** Runs {@code granted} if the caller has the root role; otherwise responds with 401 and a message. */
     void requireRoot(ServerExchange exchange, Runnable granted) {
-        require(exchange, new Requirement.RootRole(), granted);
+        require(exchange, auth(), new Requirement.RootRole(), granted);
     }
 
     /** Like {@link #requireRoot}, but if auth is enabled for v3 and not for v2, requires a v3 root user instead. */
     void requireClusterRoot(ServerExchange exchange, Runnable granted) {
         State state = consensus.applied().state();
         if (EtcdApi.V2.isUnprotected(state)) {
-            requireV3Root(exchange, state, INSUFFICIENT + ": " + v3Root.denial(), granted);
+            requireV3Root(
+                    exchange,
+                    state,
+                    () -> exchange.respondMessage(401, INSUFFICIENT + ": " + v3Root.denial()),
+                    granted);
         } else {
             requireRoot(exchange, granted);
         }
@@ -82,33 +101,37 @@ final class AccessControl {
         State state = consensus.applied().state();
         boolean hasPassword = BasicCredentials.of(exchange) instanceof BasicCredentials.Basic;
         if (hasPassword && EtcdApi.V2.isUnprotected(state)) {
-            requireV3Root(exchange, state, INSUFFICIENT, granted);
-        } else if (hasPassword && !isAuthDisabled()) {
+            requireV3Root(exchange, state, () -> deny(exchange, new Requirement.RootRole()), granted);
+        } else if (hasPassword && state.v2().auth().isEnabled()) {
             requireRoot(exchange, granted);
         } else {
             deny(exchange, new Requirement.RootRole());
         }
     }
 
-    private void requireV3Root(ServerExchange exchange, State state, String denial, Runnable granted) {
+    private void requireV3Root(ServerExchange exchange, State state, Runnable denied, Runnable granted) {
         exchange.whenDone(
                 v3Root.isRoot(state, BasicCredentials.of(exchange), exchange.certificateUser()),
                 isRoot -> {
                     if (isRoot) {
                         granted.run();
                     } else {
-                        exchange.respondMessage(401, denial);
+                        denied.run();
                     }
                 },
                 failure -> respondFailure(exchange, failure));
+    }
+
+    /** Uses the cache of v2's logins, because a v2 client sends its password with every request. */
+    private CompletableFuture<Boolean> checkV3Password(BasicCredentials.Basic login, String hash) {
+        return passwords.checkUnlessCached(auth(), login.user(), hash, login.password());
     }
 
     private Auth auth() {
         return consensus.applied().state().v2().auth();
     }
 
-    private void require(ServerExchange exchange, Requirement requirement, Runnable granted) {
-        Auth auth = auth();
+    private void require(ServerExchange exchange, Auth auth, Requirement requirement, Runnable granted) {
         if (!auth.isEnabled()) {
             granted.run();
             return;

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.e3fx.node.api.http.ContentType;
 import io.e3fx.node.api.http.ServerExchange;
 import io.e3fx.node.api.http.Utf8;
+import io.e3fx.node.machine.State;
 import io.e3fx.node.v2.V2AuthChange;
 
 /**
@@ -66,7 +67,9 @@ final class AuthEndpoint {
         switch (exchange.method()) {
             case "GET" -> {
                 V2Headers.addClusterId(exchange, context.clusterId());
-                JsonBytes json = AuthJson.enabled(context.state().v2().auth());
+                State state = context.state();
+                JsonBytes json =
+                        AuthJson.enabled(state.v2().auth(), context.access().keysRequireV3Root(state));
                 exchange.respond(200, ContentType.JSON, json.toBuffer());
             }
             case "PUT" -> asRootAfterBody(exchange, () -> changes.propose(exchange, new V2AuthChange.Enable()));

@@ -18,8 +18,10 @@ final class AuthJson {
 
     private AuthJson() {}
 
-    static JsonBytes enabled(Auth auth) {
-        return new JsonBytes(32).raw(KeyJson.ascii("{\"enabled\":" + auth.isEnabled() + "}\n"));
+    static JsonBytes enabled(Auth auth, boolean keysRequireV3Root) {
+        // etcd has neither this state nor the field.
+        String extra = keysRequireV3Root ? ",\"v3RootRequired\":true" : "";
+        return new JsonBytes(32).raw(KeyJson.ascii("{\"enabled\":" + auth.isEnabled() + extra + "}\n"));
     }
 
     /** Renders a created or updated user with its role names. */

@@ -94,7 +94,7 @@ final class KeysEndpoint {
                 name,
                 parameters.isRecursive()
                         && (parameters.isWait() || exchange.method().equals("DELETE")));
-        if (context.access().isAuthDisabled()) {
+        if (context.access().areKeysOpen()) {
             serve(exchange, parameters);
         } else {
             context.access().requireKey(exchange, keyAccess(exchange, parameters), () -> serve(exchange, parameters));

@@ -26,10 +26,6 @@ final class Passwords {
         verified = new VerifiedPasswords(limits.cacheSize(), new SecureRandom());
     }
 
-    Bcrypt bcrypt() {
-        return bcrypt;
-    }
-
     /** Hashes a non-empty password. */
     CompletableFuture<V2PasswordHash> hash(String password) {
         return bcrypt.hash(password.getBytes(UTF_8), Bcrypt.DEFAULT_COST, V2PasswordHash::new);
@@ -37,12 +33,20 @@ final class Passwords {
 
     /** Returns whether the password has already been verified against this version of {@code auth}. */
     boolean isVerified(Auth auth, V2User user, byte[] password) {
-        return verified.contains(auth, user, verified.tag(user.password(), password));
+        return verified.contains(auth, user.name(), verified.tag(user.password().text(), password));
     }
 
     /** Verifies the password and caches a successful result. */
     CompletableFuture<Boolean> check(Auth auth, V2User user, byte[] password) {
-        byte[] tag = verified.tag(user.password(), password);
+        return checkUnlessCached(auth, user.name(), user.password().text(), password);
+    }
+
+    /** Like {@link #check}, for a user of either API. A cached result is only used for the same {@code hash}. */
+    CompletableFuture<Boolean> checkUnlessCached(Auth auth, String user, String hash, byte[] password) {
+        byte[] tag = verified.tag(hash, password);
+        if (verified.contains(auth, user, tag)) {
+            return CompletableFuture.completedFuture(true);
+        }
         ByteBuffer key = ByteBuffer.wrap(tag);
         CompletableFuture<Boolean> result = new CompletableFuture<>();
         CompletableFuture<Boolean> other = inFlight.putIfAbsent(key, result);
@@ -50,7 +54,7 @@ final class Passwords {
             return other;
         }
         var _ = result.whenComplete((_, _) -> inFlight.remove(key));
-        var _ = bcrypt.check(password, user.password().text()).whenComplete((isCorrect, failure) -> {
+        var _ = bcrypt.check(password, hash).whenComplete((isCorrect, failure) -> {
             if (failure != null) {
                 result.completeExceptionally(failure);
                 return;

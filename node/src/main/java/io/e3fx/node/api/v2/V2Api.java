@@ -4,9 +4,12 @@ import io.e3fx.node.api.http.Api;
 import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.ServerExchange;
+import io.e3fx.node.machine.EtcdApi;
 import io.e3fx.node.machine.MembershipChanges;
+import io.e3fx.node.machine.State;
 import io.e3fx.node.stats.ClientStats;
 import io.e3fx.node.stats.HttpMetrics;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Routes all paths under {@code /v2/} to their endpoints (recorded case unknown-paths). Thread-safe. */
@@ -22,10 +25,21 @@ public final class V2Api implements Api {
     private final StatsEndpoints stats;
     private final ClientStats clients;
 
-    /** The value of {@code --enable-v2}. */
+    /**
+     * The setting of {@code --enable-v2}. It only decides which requests a member admits, and never how it applies the
+     * log, so members may differ in it.
+     */
     public enum Availability {
+        /** While only v3 has auth enabled, v2 keys require a v3 root user. */
         SERVED,
-        OFF
+        /** As in etcd, v3 auth does not protect the v2 keys. */
+        OPEN,
+        OFF;
+
+        /** Returns the keyspace that is served to everyone although the other API has auth enabled, if any. */
+        public Optional<EtcdApi> unprotectedKeyspace(State state) {
+            return EtcdApi.unprotected(state).filter(api -> api == EtcdApi.V3 || this == OPEN);
+        }
     }
 
     /**
@@ -46,7 +60,7 @@ public final class V2Api implements Api {
         readiness = member.readiness();
         clients = member.stats().clients();
         Passwords passwords = new Passwords(limits.passwords(), member.passwordThreads());
-        access = new AccessControl(member.consensus(), passwords);
+        access = new AccessControl(member.consensus(), passwords, availability);
         EndpointContext context = new EndpointContext(member.consensus(), access, member.clock(), limits);
         WatchStarter watches = new WatchStarter(hub, member.stats().metrics());
         keys = new KeysEndpoint(context, watches, member.stats().reads());
@@ -89,7 +103,7 @@ public final class V2Api implements Api {
                 });
         switch (availability) {
             case OFF -> exchange.respondNotFound();
-            case SERVED -> {
+            case SERVED, OPEN -> {
                 if (!readiness.setup().admits(exchange::header)) {
                     ConsensusFailure.respondNotReady(exchange);
                 } else if (readiness.isReady()) {
@@ -121,6 +135,11 @@ public final class V2Api implements Api {
                 default -> exchange.respondNotFound();
             }
         }
+    }
+
+    /** See {@link Availability#unprotectedKeyspace}. */
+    public Optional<EtcdApi> unprotectedKeyspace(State state) {
+        return availability.unprotectedKeyspace(state);
     }
 
     private static boolean isAtOrBelow(String prefix, String path) {

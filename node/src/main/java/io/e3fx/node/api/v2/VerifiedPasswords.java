@@ -1,8 +1,6 @@
 package io.e3fx.node.api.v2;
 
 import io.e3fx.node.v2.Auth;
-import io.e3fx.node.v2.V2PasswordHash;
-import io.e3fx.node.v2.V2User;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -45,12 +43,12 @@ final class VerifiedPasswords {
     }
 
     /** Returns the HMAC of the stored hash and the presented password. */
-    byte[] tag(V2PasswordHash hash, byte[] password) {
+    byte[] tag(String hash, byte[] password) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);
             // The hash has a fixed length, so hash and password can be concatenated without a separator.
-            mac.update(hash.text().getBytes(StandardCharsets.US_ASCII));
+            mac.update(hash.getBytes(StandardCharsets.US_ASCII));
             return mac.doFinal(password);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("HMAC-SHA-256 is not available", e);
@@ -59,20 +57,20 @@ final class VerifiedPasswords {
 
     /** Returns whether the password's HMAC is cached. Clears the cache first if the auth state has changed. */
     @SuppressWarnings("ReferenceEquality")
-    synchronized boolean contains(Auth current, V2User user, byte[] tag) {
+    synchronized boolean contains(Auth current, String user, byte[] tag) {
         if (auth != current) {
             auth = current;
             tags.clear();
         }
-        byte[] known = tags.get(user.name());
+        byte[] known = tags.get(user);
         return known != null && MessageDigest.isEqual(known, tag);
     }
 
     /** Caches the HMAC of a verified password, unless the auth state has changed since the verification began. */
     @SuppressWarnings("ReferenceEquality")
-    synchronized void add(Auth checkedAuth, V2User user, byte[] tag) {
+    synchronized void add(Auth checkedAuth, String user, byte[] tag) {
         if (auth == checkedAuth) {
-            tags.put(user.name(), tag);
+            tags.put(user, tag);
         }
     }
 }

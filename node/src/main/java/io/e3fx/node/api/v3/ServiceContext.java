@@ -215,7 +215,7 @@ record ServiceContext(ServedMember member, Readiness storeReadiness, Callers cal
     }
 
     RootCheck v2Root() {
-        return new RootCheck(EtcdApi.V2, bcrypt);
+        return new RootCheck(EtcdApi.V2, (login, hash) -> bcrypt.check(login.password(), hash));
     }
 
     /**

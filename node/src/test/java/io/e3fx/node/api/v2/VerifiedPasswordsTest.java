@@ -60,17 +60,18 @@ class VerifiedPasswordsTest {
         VerifiedPasswords other = new VerifiedPasswords(2, new SecureRandom());
         V2User user = user("a", 1);
 
-        assertThat(other.tag(user.password(), bytes("p"))).isNotEqualTo(verified.tag(user.password(), bytes("p")));
+        assertThat(other.tag(user.password().text(), bytes("p")))
+                .isNotEqualTo(verified.tag(user.password().text(), bytes("p")));
     }
 
     private void add(Auth auth, V2User user, String password) {
-        byte[] tag = verified.tag(user.password(), bytes(password));
-        verified.contains(auth, user, tag);
-        verified.add(auth, user, tag);
+        byte[] tag = verified.tag(user.password().text(), bytes(password));
+        verified.contains(auth, user.name(), tag);
+        verified.add(auth, user.name(), tag);
     }
 
     private boolean isCached(Auth auth, V2User user, String password) {
-        return verified.contains(auth, user, verified.tag(user.password(), bytes(password)));
+        return verified.contains(auth, user.name(), verified.tag(user.password().text(), bytes(password)));
     }
 
     private static byte[] bytes(String password) {

@@ -13,7 +13,12 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param api the API whose root users are accepted
  */
-public record RootCheck(EtcdApi api, Bcrypt bcrypt) {
+public record RootCheck(EtcdApi api, PasswordCheck passwords) {
+    /** Checks a login's password against a bcrypt hash, as {@link Bcrypt#check} does. */
+    public interface PasswordCheck {
+        CompletableFuture<Boolean> matches(BasicCredentials.Basic login, String hash);
+    }
+
     /**
      * Checks whether the caller is a root user. The caller is identified by name and password or, if it sends none, by
      * its client certificate. The future fails in the same cases as {@link Bcrypt#check}.
@@ -29,7 +34,7 @@ public record RootCheck(EtcdApi api, Bcrypt bcrypt) {
             case BasicCredentials.Basic basic ->
                 api.rootUser(state, basic.user())
                         .flatMap(EtcdApi.RootUser::passwordHash)
-                        .map(hash -> bcrypt.check(basic.password(), hash))
+                        .map(hash -> passwords.matches(basic, hash))
                         .orElseGet(() -> CompletableFuture.completedFuture(false));
         };
     }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -116,7 +117,8 @@ final class RaftAdministration implements Administration {
             if (failure == null || failure.getCause() instanceof TimeoutException) {
                 awaitLeader(member, deadline, result);
             } else {
-                result.completeExceptionally(failure);
+                // Clients see the message, and that of the wrapper begins with a class name.
+                result.completeExceptionally(failure instanceof CompletionException ? failure.getCause() : failure);
             }
         });
         return result;
@@ -178,7 +180,8 @@ final class RaftAdministration implements Administration {
             return notPossible("not a voting member: " + member);
         }
         RaftDetails.Follower follower = followers.getFirst();
-        if (follower.sinceResponse().compareTo(parts.timing().electionTimeout()) > 0) {
+        boolean isSilent = follower.sinceResponse().compareTo(parts.timing().electionTimeout()) > 0;
+        if (isSilent || !parts.senders().isReachable(member)) {
             return notPossible("member " + member + " is not responding to the leader");
         }
         long behind = details.log().last() - follower.matchIndex();

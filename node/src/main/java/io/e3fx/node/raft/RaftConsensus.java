@@ -28,6 +28,7 @@ import io.e3fx.node.machine.StateListener;
 import io.e3fx.node.peer.PeerNetwork;
 import io.e3fx.node.peer.PeerServer;
 import io.e3fx.node.raft.log.AppliedIndexFile;
+import io.e3fx.node.raft.log.CacheEviction;
 import io.e3fx.node.raft.log.LogFiles;
 import io.e3fx.node.raft.log.LogRecovery;
 import io.e3fx.node.raft.log.SnapshotFiles;
@@ -396,9 +397,13 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        boolean isLogOpen = isRunning;
         isRunning = false;
         members.close();
         commits.close();
+        if (isLogOpen) {
+            CacheEviction.stop(division().getRaftLog());
+        }
         server.close();
         links.close();
         network.close();

@@ -89,14 +89,17 @@ class ElectionGuardTest {
     void ownVoteDoesNotOverwriteLaterVote() throws Exception {
         FutureTask<RequestVoteReplyProto> vote =
                 new FutureTask<>(() -> candidate.getRaftServer().requestVote(laterVoteRequest()));
+        RaftLog log = candidate.getRaftLog();
         try (Hold ownVote = new Hold()) {
-            holdNextTermWrite(ownVote);
+            holdNextTermWrite(log, ownVote);
             campaign(Start.WITH_PRE_VOTE);
             ownVote.reached.get();
             Thread voting = Thread.ofPlatform().daemon().start(vote);
             await(
                     "the later vote waits or is stored",
                     () -> waitsForCandidateLock(voting) || stored().getTerm() == laterTerm);
+        } finally {
+            replaceLog(log);
         }
 
         assertThat(vote.get().getServerReply().getSuccess()).isTrue();
@@ -140,19 +143,20 @@ class ElectionGuardTest {
         return lock != null && lock.getIdentityHashCode() == System.identityHashCode(candidate);
     }
 
-    private void holdNextTermWrite(Hold hold) throws ReflectiveOperationException {
-        RaftLog log = candidate.getRaftLog();
+    private void holdNextTermWrite(RaftLog log, Hold hold) throws ReflectiveOperationException {
         InvocationHandler holding = (_, method, arguments) -> {
             if (method.getName().equals("persistMetadata")) {
                 hold.blockFirstCaller();
             }
             return method.invoke(log, arguments);
         };
+        replaceLog(Proxy.newProxyInstance(RaftLog.class.getClassLoader(), new Class<?>[] {RaftLog.class}, holding));
+    }
+
+    private void replaceLog(Object log) throws ReflectiveOperationException {
         Object state = field(candidate.getClass(), "state").get(candidate);
         Object supplier = field(state.getClass(), "log").get(state);
-        Object heldLog =
-                Proxy.newProxyInstance(RaftLog.class.getClassLoader(), new Class<?>[] {RaftLog.class}, holding);
-        field(supplier.getClass().getSuperclass(), "value").set(supplier, heldLog);
+        field(supplier.getClass().getSuperclass(), "value").set(supplier, log);
     }
 
     private void follow(long term) throws ReflectiveOperationException {

@@ -1,7 +1,6 @@
 package io.e3fx.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.machine.Administration;
@@ -11,6 +10,7 @@ import io.e3fx.node.machine.Consensus.Committed;
 import io.e3fx.node.machine.Leadership;
 import io.e3fx.node.machine.NotPossibleException;
 import io.e3fx.node.machine.RaftDetails;
+import io.e3fx.node.raft.peer.RatisPeers;
 import io.e3fx.node.v2.Bytes;
 import io.e3fx.node.v2.Content;
 import io.e3fx.node.v2.Expiry;
@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -100,6 +102,32 @@ class RaftAdministrationTest {
             }
             assertThat(cluster.leader()).isEqualTo(leader);
             cluster.set(other, "/still", "writable");
+        }
+    }
+
+    @Test
+    void transferToMemberThatJustStoppedFailsWithoutBlockingWrites() throws Exception {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 3, NO_SNAPSHOTS)) {
+            cluster.startAll();
+            MemberId leader = cluster.leader();
+            awaitCaughtUp(cluster);
+            MemberId down = cluster.follower();
+            cluster.stop(down);
+            CountedMeasurements measured = cluster.measured.get(leader);
+            long before = measured.failed(down);
+            // The first failures may be calls that were in flight, or sent while the link was reconnecting.
+            RaftCluster.await("the link is down", () -> measured.failed(down) > before + 20);
+
+            // Ratis would block writes permanently if this call threw.
+            var request = StartLeaderElectionRequestProto.newBuilder()
+                    .setServerRequest(RaftRpcRequestProto.newBuilder()
+                            .setReplyId(RatisPeers.peerId(down).toByteString()))
+                    .build();
+            var reply = cluster.division(leader).getRaftServer().getServerRpc().startLeaderElection(request);
+            assertThat(reply.getServerReply().getSuccess()).isFalse();
+
+            assertRejected(cluster, leader, down, "is not responding to the leader");
+            cluster.set(leader, "/still", "writable");
         }
     }
 
@@ -225,10 +253,12 @@ class RaftAdministrationTest {
     }
 
     private static void assertRejected(RaftCluster cluster, MemberId contacted, MemberId next, String reason) {
-        assertThatThrownBy(() -> makeLeader(cluster, contacted, next))
-                .hasRootCauseInstanceOf(NotPossibleException.class)
-                .rootCause()
-                .hasMessageContaining(reason);
+        var transfer = cluster.member(contacted).administration().makeLeader(next);
+        Throwable failure = transfer.handle((_, thrown) -> thrown).join();
+        assertThat(failure)
+                .isInstanceOf(NotPossibleException.class)
+                .hasMessageContaining(reason)
+                .hasMessageNotContaining("Exception");
     }
 
     private List<Path> snapshotFiles(MemberId id) throws Exception {

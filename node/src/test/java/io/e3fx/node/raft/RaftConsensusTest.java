@@ -22,10 +22,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,6 +55,29 @@ class RaftConsensusTest {
             assertThat(cluster.member(id).applied().state().v2().store().etcdIndex())
                     .isEqualTo(before.state().v2().store().etcdIndex() + 1);
             assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    @Test
+    void endsCacheEvictionBeforeLockingLogToCloseIt() throws Exception {
+        try (RaftCluster cluster = RaftCluster.withStableLeader(folder, 1, NO_SNAPSHOTS)) {
+            cluster.startAll();
+            cluster.awaitFormatUpgrade();
+            MemberId id = cluster.leader();
+            String name = cluster.division(id).getMemberId() + "-cacheEviction";
+            Thread eviction = Thread.getAllStackTraces().keySet().stream()
+                    .filter(thread -> thread.getName().startsWith(name))
+                    .findAny()
+                    .orElseThrow();
+            FutureTask<Boolean> stop = new FutureTask<>(() -> {
+                cluster.stop(id);
+                return true;
+            });
+            try (var _ = ((RaftLogBase) cluster.division(id).getRaftLog()).readLock()) {
+                Thread.ofPlatform().start(stop);
+                RaftCluster.await("the eviction thread ends", () -> !eviction.isAlive());
+            }
+            assertThat(stop.get(30, TimeUnit.SECONDS)).isTrue();
         }
     }
 

@@ -60,6 +60,12 @@ public final class LogSenders {
         return Set.copyOf(byFollower.keySet());
     }
 
+    /** Whether a follower has a sender, and the last attempt to connect to it has not failed. */
+    public boolean isReachable(MemberId follower) {
+        LogSender sender = byFollower.get(follower);
+        return sender != null && sender.link().isReachable();
+    }
+
     /** Returns the replication progress of the followers in {@code configuration}. */
     public List<RaftDetails.Follower> followers(RaftConfiguration configuration) {
         return byFollower.values().stream()

@@ -120,11 +120,19 @@ final class RaftRpc implements RaftServerRpc {
         return reply.toBuilder().clearShouldShutdown().build();
     }
 
+    /**
+     * Reports a failed call as an unsuccessful reply, so that the transfer times out. If this method throws at once,
+     * Ratis keeps the transfer pending and rejects all writes (RATIS-2834). It also puts a stack trace into its error.
+     */
     @Override
-    public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
-            throws IOException {
-        return StartLeaderElectionReplyProto.parseFrom(
-                await(call(request.getServerRequest(), PeerCalls.START_ELECTION, request)));
+    public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request) {
+        try {
+            return StartLeaderElectionReplyProto.parseFrom(
+                    await(call(request.getServerRequest(), PeerCalls.START_ELECTION, request)));
+        } catch (IOException e) {
+            log.debug("the target of a leadership transfer did not respond", e);
+            return StartLeaderElectionReplyProto.getDefaultInstance();
+        }
     }
 
     private CompletableFuture<byte[]> call(RaftRpcRequestProto header, int kind, MessageLite request)

@@ -35,6 +35,7 @@ import io.e3fx.node.raft.log.SnapshotFiles;
 import io.e3fx.node.raft.members.KnownLeader;
 import io.e3fx.node.raft.members.KnownMembers;
 import io.e3fx.node.raft.members.MembershipMonitor;
+import io.e3fx.node.raft.members.PauseTolerance;
 import io.e3fx.node.raft.members.RatisControl;
 import io.e3fx.node.raft.peer.FirstElection;
 import io.e3fx.node.raft.peer.LogSenders;
@@ -250,6 +251,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 .setProperties(properties)
                 .setParameters(parameters)
                 .build();
+        PauseTolerance.disableMonitor(server);
     }
 
     private void guardElection() {

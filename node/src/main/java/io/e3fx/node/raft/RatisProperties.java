@@ -29,15 +29,12 @@ final class RatisProperties {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, election);
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, of(timing.maxElectionTimeout()));
         RaftServerConfigKeys.Rpc.setRequestTimeout(properties, of(timing.appendTimeout()));
-        // A leader that was paused for longer than the election timeout must step down.
+        // A follower that oversleeps by more than this was paused, and restarts its timer instead of campaigning.
         RaftServerConfigKeys.setSleepDeviationThreshold(properties, election);
         // By default, a leader that steps down after losing its followers waits 10 s before it campaigns again. Shorten
         // the wait to the maximum election timeout, because that member may be the only one whose log is recent enough
         // to win.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, of(timing.maxElectionTimeout()));
-        // Keep running after a long pause, such as a laptop's sleep. By default, Ratis closes a server that was paused
-        // for a minute.
-        RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(3650, TimeUnit.DAYS));
         // Batches are deduplicated by sequence number, so Ratis's retry cache is not needed and can expire quickly.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.valueOf(1, TimeUnit.SECONDS));
     }

@@ -156,7 +156,7 @@ public final class RaftCluster implements AutoCloseable {
 
     /**
      * Returns a cluster that keeps its first leader and term, because its election timeout is longer than a test. With
-     * the default timeout, a JVM pause makes the leader step down, even in a single-member cluster.
+     * the default timeout, a stalled thread can cause an election.
      */
     public static RaftCluster withStableLeader(Path folder, int members, long snapshotEntries) throws IOException {
         RaftCluster cluster = new RaftCluster(folder, members, snapshotEntries);

@@ -52,6 +52,8 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     private final RaftSettings.Self self;
     private final Parts parts;
     private final MembershipLimits limits;
+    private final RaftSettings.Timing timing;
+    private final PauseTolerance pauses;
     private final TerminationListener terminationListener;
     private final Handshakes handshakes;
     private final VoterReconciler reconciler;
@@ -105,6 +107,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         this.self = settings.self();
         this.parts = parts;
         this.limits = limits;
+        this.timing = settings.timing();
+        // The ticks count after one election timeout of silence, and Ratis steps down only after two.
+        this.pauses = new PauseTolerance(timing.electionTimeout().dividedBy(2).dividedBy(limits.tickInterval()));
         this.terminationListener = terminationListener;
         this.isAdmitted = parts.known().isAdmitted(self);
         this.handshakes = new Handshakes(
@@ -236,11 +241,22 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     /** Runs at every tick and at no other time, because it measures time. */
     private void checkLeader(VoterConfiguration voters) {
         RatisControl control = parts.control();
-        Set<MemberId> responding = voters.isReadyLeader() ? control.respondingFollowers() : Set.of();
-        if (parts.leader().tick(voters, responding)) {
+        boolean hasMajority = voters.isMajority(responding(voters, timing.electionTimeout()));
+        pauses.tick(control.roleStart(), voters.isReadyLeader(), hasMajority);
+        if (parts.leader().tick(voters, responding(voters, timing.maxElectionTimeout()))) {
             log.warn("stepping down, because a majority of the voters does not respond");
             var _ = control.stepDown();
         }
+    }
+
+    /** Returns the leader and the followers that have responded to it within this time; nothing on other members. */
+    private Set<MemberId> responding(VoterConfiguration voters, Duration within) {
+        Set<MemberId> responding = new HashSet<>();
+        if (voters.isReadyLeader()) {
+            responding.add(self.member());
+            responding.addAll(parts.control().respondingFollowers(within));
+        }
+        return responding;
     }
 
     private void tryCheck() {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -25,6 +26,7 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /** Queries and controls Ratis's voter configuration and elections. Thread-safe and non-blocking. */
@@ -199,12 +201,16 @@ public final class RatisControl implements VoterReconciler.Ratis, ElectionGate.R
         return senders.followers();
     }
 
-    /** Returns the voters that have responded to this member's replication within the longest election timeout. */
-    Set<MemberId> respondingFollowers() {
-        RaftServer.Division here = division.get();
+    /** See {@link PauseTolerance#roleStart}. */
+    AtomicReference<Timestamp> roleStart() {
+        return PauseTolerance.roleStart(division.get());
+    }
+
+    /** Returns the voters that have responded to this member's replication within this time. */
+    Set<MemberId> respondingFollowers(Duration within) {
         Set<MemberId> responding = new HashSet<>();
-        for (var follower : senders.followers(here.getRaftConf())) {
-            if (follower.sinceResponse().toMillis() <= here.properties().maxRpcTimeoutMs()) {
+        for (var follower : senders.followers(division.get().getRaftConf())) {
+            if (follower.sinceResponse().compareTo(within) <= 0) {
                 responding.add(follower.member());
             }
         }

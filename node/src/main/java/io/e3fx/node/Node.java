@@ -167,7 +167,7 @@ final class Node implements AutoCloseable {
         Revisions initialRevisions = config.storage().initialRevisions();
         if (initial.isPresent()) {
             initial.get().restore(settings, initialRevisions);
-        } else if (!initialRevisions.equals(Revisions.NONE)) {
+        } else {
             InitialSnapshot.startEmpty(settings, initialRevisions);
         }
         State initialState = State.initial(identity.initialMembership());

@@ -37,7 +37,10 @@ class CorruptionFlagsTest {
 
     @Test
     void leaderRaisesCorruptAlarmAndDivergedMemberFailsToRestart() throws Exception {
-        try (StartedNode one = StartedNode.member(folder, peers, 0, snapshot("a"), INITIAL_CHECK, PERIODIC_CHECK)) {
+        // Without its digest, as if an earlier release had bootstrapped it, the member accepts a peer with other data.
+        StartedNode.member(folder, peers, 0, snapshot("a")).close();
+        Files.delete(folder.resolve("m0/member/initial-digest"));
+        try (StartedNode one = StartedNode.member(folder, peers, 0, PERIODIC_CHECK)) {
             try (StartedNode two = StartedNode.member(folder, peers, 1, snapshot("b"), INITIAL_CHECK, PERIODIC_CHECK)) {
                 two.awaitReady();
                 one.awaitReady();

@@ -9,6 +9,7 @@ import io.e3fx.node.machine.CorruptDataException;
 import io.e3fx.node.machine.EtcdSnapshots;
 import io.e3fx.node.machine.Heap;
 import io.e3fx.node.machine.State;
+import io.e3fx.node.raft.log.InitialDigestFile;
 import io.e3fx.node.raft.log.LogFiles;
 import io.e3fx.node.raft.log.SnapshotFiles;
 import io.e3fx.node.raft.settings.RaftSettings;
@@ -59,8 +60,12 @@ public record InitialSnapshot(Path file, boolean isRestore) {
      * @throws IOException with a one-line message if the file is unreadable or not a snapshot
      */
     public void restore(RaftSettings settings, Revisions revisions) throws IOException {
+        if (!isBootstrapping(settings)) {
+            return;
+        }
         try {
-            install(settings, revisions, members -> first(members, settings.heap()));
+            State state = first(settings.cluster().initialMembers().membership(), settings.heap());
+            install(settings.storage(), state.continuedAt(revisions));
         } catch (SnapshotException e) {
             throw unreadable(e);
         }
@@ -68,23 +73,31 @@ public record InitialSnapshot(Path file, boolean isRestore) {
 
     /** Like {@link #restore}, for a cluster that starts without keys. */
     public static void startEmpty(RaftSettings settings, Revisions revisions) throws IOException {
-        install(settings, revisions, State::initial);
-    }
-
-    private interface Source {
-        State read(Membership members) throws IOException;
-    }
-
-    private static void install(RaftSettings settings, Revisions revisions, Source source) throws IOException {
-        RaftSettings.Storage storage = settings.storage();
-        SnapshotFiles snapshots = new SnapshotFiles(storage.snapshots(), storage.retainedSnapshots());
-        boolean isEmpty = snapshots.newestEntry().equals(TermIndex.INITIAL_VALUE)
-                && LogFiles.in(storage.log()).all().isEmpty();
-        if (settings.self().entry() != Entry.INITIAL || !isEmpty) {
+        if (!isBootstrapping(settings)) {
             return;
         }
-        State state = source.read(settings.cluster().initialMembers().membership());
-        var _ = snapshots.write(beforeLog(state.continuedAt(revisions)));
+        if (revisions.equals(Revisions.NONE)) {
+            InitialDigestFile.write(settings.storage(), InitialDigestFile.EMPTY);
+        } else {
+            State state = State.initial(settings.cluster().initialMembers().membership());
+            install(settings.storage(), state.continuedAt(revisions));
+        }
+    }
+
+    private static boolean isBootstrapping(RaftSettings settings) throws IOException {
+        return settings.self().entry() == Entry.INITIAL
+                && LogFiles.in(settings.storage().log()).all().isEmpty()
+                && snapshots(settings.storage()).newestEntry().equals(TermIndex.INITIAL_VALUE);
+    }
+
+    /** Writes the digest first, because the snapshot marks the bootstrap as complete. */
+    private static void install(RaftSettings.Storage storage, State state) throws IOException {
+        InitialDigestFile.write(storage, digest(state));
+        var _ = snapshots(storage).write(beforeLog(state));
+    }
+
+    private static SnapshotFiles snapshots(RaftSettings.Storage storage) throws IOException {
+        return new SnapshotFiles(storage.snapshots(), storage.retainedSnapshots());
     }
 
     private static Applied beforeLog(State state) {
@@ -97,9 +110,12 @@ public record InitialSnapshot(Path file, boolean isRestore) {
      * @throws SnapshotException if the file is corrupt
      */
     public long stateDigest(Membership members, Heap heap) throws IOException {
+        return digest(first(members, heap));
+    }
+
+    private static long digest(State state) throws IOException {
         MessageDigest digest = Digests.sha256();
-        AppliedCodec.write(
-                beforeLog(first(members, heap)), new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+        AppliedCodec.write(beforeLog(state), new DigestOutputStream(OutputStream.nullOutputStream(), digest));
         return ByteBuffer.wrap(digest.digest()).getLong();
     }
 

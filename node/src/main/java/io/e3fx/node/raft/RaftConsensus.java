@@ -29,6 +29,7 @@ import io.e3fx.node.peer.PeerNetwork;
 import io.e3fx.node.peer.PeerServer;
 import io.e3fx.node.raft.log.AppliedIndexFile;
 import io.e3fx.node.raft.log.CacheEviction;
+import io.e3fx.node.raft.log.InitialDigestFile;
 import io.e3fx.node.raft.log.LogFiles;
 import io.e3fx.node.raft.log.LogRecovery;
 import io.e3fx.node.raft.log.SnapshotFiles;
@@ -57,6 +58,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -169,7 +171,8 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
                 network,
                 new LogSenders.Pace(settings.timing().heartbeatInterval(), limits.maxInFlightAppends()),
                 measurements);
-        this.links = new PeerLinks(clusterId, network, limits.attemptTimeout());
+        OptionalLong initialDigest = InitialDigestFile.read(settings.storage());
+        this.links = new PeerLinks(clusterId, initialDigest, network, limits.attemptTimeout());
         this.commits = new GroupCommit(
                 settings.self().origin(), this::send, limits, settings.timing().requestTimeout(), System::nanoTime);
         RaftSettings.Storage storage = settings.storage();
@@ -219,6 +222,7 @@ public final class RaftConsensus implements Consensus, AutoCloseable {
         Parameters parameters = new Parameters();
         PeerCallHandler.Parts handlerParts = new PeerCallHandler.Parts(
                 clusterId,
+                initialDigest,
                 limits.entryBytes(),
                 new LeaderHandler(),
                 members,

@@ -85,7 +85,13 @@ public final class StartupRequests {
      */
     public boolean isRemoved(RaftSettings.Self self, RaftSettings.Cluster cluster, Path peers, Duration timeout)
             throws IOException {
-        Membership known = new KnownMembers(cluster.initialMembers(), peers, membership -> {}).membership();
+        KnownMembers stored = new KnownMembers(cluster.initialMembers(), peers, membership -> {});
+        if (stored.needsDataId(self.member())) {
+            // No majority has accepted this member yet. These handshakes have no digest of its initial state, so the
+            // peers would record a data directory that it may have to replace. It learns of a removal once it runs.
+            return false;
+        }
+        Membership known = stored.membership();
         List<Call> calls = new ArrayList<>();
         for (ClusterMember member : cluster.movedPeers().applyTo(known).members()) {
             Handshake handshake =

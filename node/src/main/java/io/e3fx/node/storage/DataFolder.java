@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <li>{@code lock}: held by the running process
  * <li>{@code identity}: the member that owns the data
  * <li>{@code peers}: the last known membership
+ * <li>{@code initial-digest}: identifies the state from which an initial member has started
  * <li>{@code left}: exists once the member has been removed
  * <li>{@code wal}: the log, unless {@code --wal-dir} is set; its {@code owner} file identifies the data directory
  * <li>{@code applied-index}: the last applied entry, which is used to detect a truncated log

@@ -3,6 +3,9 @@ package io.e3fx.node.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.files.Folders;
+import io.e3fx.files.Revisions;
+import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.machine.Administration;
 import io.e3fx.node.machine.Applied;
@@ -30,6 +33,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(90)
 @Tag("extended")
@@ -96,6 +101,58 @@ class InitialSnapshotTest {
             cluster.leader();
             assertKeys(cluster, before);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5000, 0, 0, 0", "0, 0, 5000, 0", "5000, 0, 6000, 0", "5000, 70, 5000, 80"})
+    void rejectsMemberWithOtherInitialRevisions(long revision, long v2Index, long oddRevision, long oddV2Index)
+            throws Exception {
+        try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
+            Revisions agreed = new Revisions(revision, v2Index);
+            cluster.ids().forEach(id -> cluster.initialRevisions.put(id, agreed));
+            MemberId odd = cluster.ids().getFirst();
+            cluster.initialRevisions.put(odd, new Revisions(oddRevision, oddV2Index));
+            cluster.startAll();
+            stopRejected(cluster, odd);
+            cluster.set(cluster.leader(), "/a", "1");
+
+            // Its peers have not recorded its data directory, so it can start over.
+            Folders.delete(folder.resolve(odd.text()));
+            cluster.data.put(odd, new DataId(7));
+            cluster.initialRevisions.put(odd, agreed);
+            cluster.start(odd);
+            cluster.set(odd, "/b", "2");
+            awaitSameSnapshots(cluster);
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    @Test
+    void restartedMembersRejectLateMemberWithoutTheirSnapshot() throws Exception {
+        Path saved = folder.resolve("saved");
+        var _ = save(saved);
+        try (RaftCluster cluster = new RaftCluster(folder.resolve("new"), 3, NO_SNAPSHOTS)) {
+            cluster.initial = Optional.of(new InitialSnapshot(saved));
+            cluster.start(cluster.ids().get(0));
+            cluster.start(cluster.ids().get(1));
+            cluster.set(cluster.leader(), "/b", "2");
+            cluster.stopAll();
+
+            cluster.initial = Optional.empty();
+            cluster.ids().forEach(id -> cluster.initialRevisions.put(id, Revisions.NONE));
+            cluster.startAll();
+            stopRejected(cluster, cluster.ids().get(2));
+            cluster.set(cluster.leader(), "/c", "3");
+            assertThat(cluster.failures).isEmpty();
+        }
+    }
+
+    private static void stopRejected(RaftCluster cluster, MemberId id) throws IOException {
+        RaftCluster.await("a member is rejected", () -> !cluster.failures.isEmpty());
+        assertThat(cluster.failures).singleElement().asString().contains("member " + id, "--initial-revision");
+        assertThat(cluster.member(id).applied().raftIndex()).isNotPositive();
+        cluster.failures.clear();
+        cluster.stop(id);
     }
 
     private static void assertRejected(RaftCluster cluster, String reason) {

@@ -137,6 +137,9 @@ public final class RaftCluster implements AutoCloseable {
     /** The snapshot from which the initial members bootstrap. */
     Optional<InitialSnapshot> initial = Optional.empty();
 
+    /** The values of {@code --initial-revision} and {@code --initial-v2-index}, by member. */
+    final Map<MemberId, Revisions> initialRevisions = new ConcurrentHashMap<>();
+
     /** Each member's measurements, accumulated across restarts. */
     final Map<MemberId, CountedMeasurements> measured = new ConcurrentHashMap<>();
 
@@ -342,7 +345,9 @@ public final class RaftCluster implements AutoCloseable {
                 new Heap(1 << 30));
         var _ = new ForceNewCluster(settings).run(forced.contains(id));
         if (initial.isPresent()) {
-            initial.get().restore(settings, Revisions.NONE);
+            initial.get().restore(settings, initialRevisions.getOrDefault(id, Revisions.NONE));
+        } else {
+            InitialSnapshot.startEmpty(settings, initialRevisions.getOrDefault(id, Revisions.NONE));
         }
         RaftConsensus consensus = new RaftConsensus(
                 settings,

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -411,7 +412,8 @@ class RaftFaultTest {
     }
 
     private static PeerLinks links(RaftCluster cluster) {
-        return new PeerLinks(cluster.clusterId(), cluster.network(Optional.empty()), Duration.ofSeconds(5));
+        return new PeerLinks(
+                cluster.clusterId(), OptionalLong.empty(), cluster.network(Optional.empty()), Duration.ofSeconds(5));
     }
 
     private static Command<KeyOutcome> set(String key) {

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -167,7 +168,8 @@ class RaftLearnerTest {
     void busyLeaderAndItsLearnerReportNoLeaderWithoutMajority() throws Exception {
         try (RaftCluster cluster = new RaftCluster(folder, 2, NO_SNAPSHOTS);
                 PeerNetwork network = cluster.network(Optional.empty());
-                PeerLinks links = new PeerLinks(cluster.clusterId(), network, Duration.ofSeconds(5))) {
+                PeerLinks links =
+                        new PeerLinks(cluster.clusterId(), OptionalLong.empty(), network, Duration.ofSeconds(5))) {
             cluster.ids().forEach(id -> cluster.faults.put(id, new Faults(System::nanoTime)));
             cluster.startAll();
             cluster.awaitFormatUpgrade();

@@ -144,7 +144,7 @@ public final class KnownMembers {
     }
 
     /** Whether this is an initial member whose data directory ID has not been recorded yet. */
-    boolean needsDataId(MemberId member) {
+    public boolean needsDataId(MemberId member) {
         return initial.member(member).isPresent()
                 && clusterInfo.membership().member(member).isPresent()
                 && dataIdOf(member).isEmpty();

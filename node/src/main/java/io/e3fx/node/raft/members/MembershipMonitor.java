@@ -348,6 +348,14 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                     new UnusableDataException("its votes are recorded in another data directory"));
             return;
         }
+        if (!mayVote() && !mayMatchMajority()) {
+            thread.shutdown();
+            terminationListener.failed(
+                    "member " + self.member() + " does not start from the same data as its peers",
+                    new UnusableDataException("delete its data directory, and start it with their --initial-snapshot,"
+                            + " --initial-revision and --initial-v2-index"));
+            return;
+        }
         if (parts.known().membership().removed().contains(self.member())) {
             handshakes.speedUp();
         }
@@ -362,6 +370,14 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
             thread.shutdown();
             terminationListener.removed();
         }
+    }
+
+    /** Whether a majority may have the same initial state as this member. A peer that is down counts as matching. */
+    private boolean mayMatchMajority() {
+        Set<MemberId> members = members();
+        long others =
+                members.stream().filter(parts.links()::hasOtherInitialState).count();
+        return 2 * others < members.size();
     }
 
     @Override

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -52,6 +53,7 @@ public final class PeerCallHandler implements PeerServer.Service {
     private final AtomicBoolean hasReportedMismatch = new AtomicBoolean();
     private final AtomicBoolean hasReportedUnknownCandidate = new AtomicBoolean();
     private final ClusterId clusterId;
+    private final OptionalLong initialDigest;
     private final int maxBatchBytes;
     private final Leader leader;
     private final Host host;
@@ -63,12 +65,14 @@ public final class PeerCallHandler implements PeerServer.Service {
      * The handler's dependencies and limits.
      *
      * @param clusterId messages for other clusters are rejected
+     * @param initialDigest handshakes with another digest of the initial state are rejected
      * @param maxBatchBytes larger batches are rejected
      * @param appendReceived notified of each append request that has entries
      * @param hashes hashes this member's keys; must not block
      */
     public record Parts(
             ClusterId clusterId,
+            OptionalLong initialDigest,
             int maxBatchBytes,
             Leader leader,
             Host host,
@@ -77,6 +81,7 @@ public final class PeerCallHandler implements PeerServer.Service {
 
     public PeerCallHandler(Parts parts, SerialFollower ratis) {
         this.clusterId = parts.clusterId();
+        this.initialDigest = parts.initialDigest();
         this.maxBatchBytes = parts.maxBatchBytes();
         this.leader = parts.leader();
         this.host = parts.host();
@@ -147,6 +152,7 @@ public final class PeerCallHandler implements PeerServer.Service {
                         .thenApply(_ -> new byte[0]);
             case PeerCalls.HANDSHAKE ->
                 host.onHandshake(parseHandshake(content)).thenApply(View::toBytes);
+            case PeerCalls.HANDSHAKE_WITH_DIGEST -> handshakeWithDigest(content);
             case PeerCalls.TERM -> {
                 parseHandshake(content);
                 yield CompletableFuture.completedFuture(host.term().toBytes());
@@ -245,6 +251,21 @@ public final class PeerCallHandler implements PeerServer.Service {
                         : ByteBuffer.allocate(Integer.BYTES)
                                 .putInt(hash.getAsInt())
                                 .array());
+    }
+
+    /** Compares the digests first, so that a rejected member's data directory is not recorded, and can be replaced. */
+    private CompletableFuture<byte[]> handshakeWithDigest(byte[] content) throws PeerException {
+        if (content.length < Long.BYTES) {
+            throw rejected("invalid handshake for this protocol version");
+        }
+        Handshake handshake = parseHandshake(Arrays.copyOfRange(content, Long.BYTES, content.length));
+        long digest = ByteBuffer.wrap(content).getLong();
+        if (initialDigest.orElse(digest) != digest) {
+            throw new PeerException(
+                    Reason.NOT_DONE,
+                    "it was bootstrapped with another --initial-snapshot, --initial-revision or --initial-v2-index");
+        }
+        return host.onHandshake(handshake).thenApply(View::toBytes);
     }
 
     private Handshake parseHandshake(byte[] content) throws PeerException {

@@ -72,5 +72,11 @@ public final class PeerCalls {
      */
     static final int HASH = 14;
 
+    /**
+     * A {@link #HANDSHAKE} of an initial member. Request: the digest of its initial state (8 bytes), and the handshake.
+     * Fails with the reason {@code NOT_DONE} if the recipient has another digest. Earlier releases reject this kind.
+     */
+    static final int HANDSHAKE_WITH_DIGEST = 15;
+
     private PeerCalls() {}
 }

@@ -19,8 +19,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -39,18 +41,22 @@ public final class PeerLinks implements AutoCloseable {
     private static final int MAX_TIMEOUTS = 2;
 
     private final ClusterId clusterId;
+    private final OptionalLong initialDigest;
     private final PeerNetwork network;
     private final Duration attemptTimeout;
     private final Map<MemberId, PeerLink> links = new ConcurrentHashMap<>();
     private final Map<MemberId, Integer> timeoutCounts = new ConcurrentHashMap<>();
+    private final Set<MemberId> withOtherDigest = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates the links, which connect on first use.
      *
+     * @param initialDigest the digest of this member's initial state, if it is known
      * @param attemptTimeout the timeout for handshakes, lease requests and entry size queries
      */
-    public PeerLinks(ClusterId clusterId, PeerNetwork network, Duration attemptTimeout) {
+    public PeerLinks(ClusterId clusterId, OptionalLong initialDigest, PeerNetwork network, Duration attemptTimeout) {
         this.clusterId = clusterId;
+        this.initialDigest = initialDigest;
         this.network = network;
         this.attemptTimeout = attemptTimeout;
     }
@@ -86,12 +92,42 @@ public final class PeerLinks implements AutoCloseable {
 
     public CompletableFuture<View> sendHandshake(MemberId to, Handshake handshake) {
         PeerLink link = link(to);
-        return link.call(PeerCalls.HANDSHAKE, handshake.toBytes(), attemptTimeout)
-                .whenComplete((_, failure) -> {
+        return handshake(link, handshake.toBytes())
+                .whenComplete((_, thrown) -> {
+                    Throwable failure = thrown instanceof CompletionException ? thrown.getCause() : thrown;
                     link.redialIfRejected(failure);
                     onHandshakeResult(to, failure);
+                    if (hasReason(failure, PeerException.Reason.NOT_DONE)) {
+                        withOtherDigest.add(to);
+                    } else {
+                        withOtherDigest.remove(to);
+                    }
                 })
                 .thenApply(View::of);
+    }
+
+    /** Omits the digest if it is unknown, or if the peer rejects that call, as an earlier release does. */
+    private CompletableFuture<byte[]> handshake(PeerLink link, byte[] handshake) {
+        if (initialDigest.isEmpty()) {
+            return link.call(PeerCalls.HANDSHAKE, handshake, attemptTimeout);
+        }
+        byte[] request = ByteBuffer.allocate(Long.BYTES + handshake.length)
+                .putLong(initialDigest.getAsLong())
+                .put(handshake)
+                .array();
+        return link.call(PeerCalls.HANDSHAKE_WITH_DIGEST, request, attemptTimeout)
+                .exceptionallyCompose(failure -> hasReason(failure, PeerException.Reason.REJECTED)
+                        ? link.call(PeerCalls.HANDSHAKE, handshake, attemptTimeout)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    /** Whether the last handshake with this peer failed because the two have different initial states. */
+    public boolean hasOtherInitialState(MemberId peer) {
+        return withOtherDigest.contains(peer);
+    }
+
+    private static boolean hasReason(@Nullable Throwable failure, PeerException.Reason reason) {
+        return failure instanceof PeerException error && error.reason() == reason;
     }
 
     /**

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -223,6 +224,6 @@ class PeerCallHandlerTest {
     }
 
     private static PeerLinks links(RaftCluster cluster, ClusterId clusterId) {
-        return new PeerLinks(clusterId, cluster.network(Optional.empty()), Duration.ofSeconds(5));
+        return new PeerLinks(clusterId, OptionalLong.empty(), cluster.network(Optional.empty()), Duration.ofSeconds(5));
     }
 }

@@ -2,6 +2,7 @@ package io.e3fx.node.raft.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.node.cluster.ClusterId;
 import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
@@ -12,6 +13,9 @@ import io.e3fx.node.peer.PeerNetwork;
 import io.e3fx.node.peer.PeerServer;
 import io.e3fx.node.raft.RaftCluster;
 import io.e3fx.node.raft.peer.PeerMessages.Handshake;
+import io.e3fx.node.raft.peer.PeerMessages.Verdict;
+import io.e3fx.node.raft.peer.PeerMessages.View;
+import io.e3fx.node.raft.peer.PeerMessages.Votes;
 import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -19,6 +23,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -40,7 +47,8 @@ final class PeerLinksTest {
         try (PeerServer _ = serve(urls.getFirst(), Reason.REJECTED, "wrong member");
                 PeerServer _ = serve(urls.getLast(), Reason.NOT_DONE, "right member");
                 PeerNetwork network = new PeerNetwork(Optional.empty(), Optional.empty(), Optional.empty(), MAX_BYTES);
-                PeerLinks links = new PeerLinks(membership.clusterId(), network, Duration.ofSeconds(30))) {
+                PeerLinks links =
+                        new PeerLinks(membership.clusterId(), OptionalLong.empty(), network, Duration.ofSeconds(30))) {
             network.remember(peer, urls.getFirst());
             assertThat(response(links, handshake)).endsWith("wrong member");
 
@@ -51,6 +59,28 @@ final class PeerLinksTest {
         }
     }
 
+    @Test
+    void omitsDigestForPeerOfEarlierRelease() throws Exception {
+        MemberUrl url = RaftCluster.freeUrl();
+        MemberId peer = new MemberId(7);
+        Handshake handshake = new Handshake(new ClusterId(1), new MemberId(42), new DataId(1), peer);
+        View view = new View(
+                peer, new DataId(2), 3, Verdict.WELCOME, new Votes(false, 1, 1, Set.of(peer), true, Optional.empty()));
+        PeerServer.Service earlier = (kind, content) -> {
+            if (kind != PeerCalls.HANDSHAKE || !Handshake.of(content).equals(handshake)) {
+                throw new PeerException(Reason.REJECTED, "unknown call type");
+            }
+            return CompletableFuture.completedFuture(view.toBytes());
+        };
+        try (PeerServer _ = serve(url, earlier);
+                PeerNetwork network = new PeerNetwork(Optional.empty(), Optional.empty(), Optional.empty(), MAX_BYTES);
+                PeerLinks links =
+                        new PeerLinks(handshake.cluster(), OptionalLong.of(5), network, Duration.ofSeconds(30))) {
+            network.remember(peer, url);
+            assertThat(links.sendHandshake(peer, handshake).join()).isEqualTo(view);
+        }
+    }
+
     private static String response(PeerLinks links, Handshake handshake) {
         return links.sendHandshake(handshake.to(), handshake)
                 .handle((_, failure) -> String.valueOf(failure))
@@ -58,14 +88,18 @@ final class PeerLinksTest {
     }
 
     private static PeerServer serve(MemberUrl url, Reason reason, String response) throws IOException {
+        return serve(url, (_, _) -> {
+            throw new PeerException(reason, response);
+        });
+    }
+
+    private static PeerServer serve(MemberUrl url, PeerServer.Service service) throws IOException {
         PeerServer server = new PeerServer(
                 List.of(new InetSocketAddress(url.host(), url.port())),
                 Optional.empty(),
                 Optional.empty(),
                 MAX_BYTES,
-                (_, _) -> {
-                    throw new PeerException(reason, response);
-                });
+                service);
         server.start();
         return server;
     }

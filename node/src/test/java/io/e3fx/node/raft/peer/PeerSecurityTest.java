@@ -26,6 +26,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -164,7 +165,7 @@ class PeerSecurityTest {
         for (String name : List.of("ec", "revoked")) {
             try (RaftCluster cluster = new RaftCluster(folder.resolve(name), 1, NO_SNAPSHOTS);
                     PeerNetwork network = cluster.network(security);
-                    PeerLinks links = new PeerLinks(cluster.clusterId(), network, QUICK)) {
+                    PeerLinks links = new PeerLinks(cluster.clusterId(), OptionalLong.empty(), network, QUICK)) {
                 MemberId id = cluster.ids().getFirst();
                 cluster.useTls(id, member(name));
                 cluster.startAll();

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +38,8 @@ final class SilentMemberTest {
         try (RaftCluster cluster = new RaftCluster(folder, 1, 1_000_000);
                 Relay relay = new Relay();
                 PeerNetwork network = new PeerNetwork(Optional.empty(), Optional.empty(), Optional.empty(), 1 << 20);
-                PeerLinks links = new PeerLinks(cluster.clusterId(), network, Duration.ofMillis(500))) {
+                PeerLinks links =
+                        new PeerLinks(cluster.clusterId(), OptionalLong.empty(), network, Duration.ofMillis(500))) {
             cluster.startAll();
             MemberId id = cluster.ids().getFirst();
             relay.start(Integer.parseInt(cluster.address(id).replaceFirst(".*:", "")));

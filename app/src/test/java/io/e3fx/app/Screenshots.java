@@ -21,7 +21,12 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.testfx.api.FxRobot;
 
-/** Takes screenshots of the window in the light and dark themes, and checks them for unreadable text. */
+/**
+ * Takes screenshots of the window in the light and dark themes, and checks them for unreadable text.
+ *
+ * <p>The property {@code e3fx.pictures} names another folder than {@code target/pictures}. The checks cannot detect
+ * overlaps, so look at the pictures too.
+ */
 public final class Screenshots {
 
     public static final double WIDTH = Integer.getInteger("e3fx.pictures.width", 1920);

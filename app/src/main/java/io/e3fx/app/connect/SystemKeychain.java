@@ -7,7 +7,12 @@ import com.github.javakeyring.PasswordAccessException;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The app's entries in the operating system's keychain. */
+/**
+ * The app's entries in the operating system's keychain.
+ *
+ * <p>Windows' Credential Manager ignores case, so connections whose users and addresses differ only in case share one
+ * password.
+ */
 final class SystemKeychain implements Keychain {
 
     private static final String APPLICATION = "e3fx";

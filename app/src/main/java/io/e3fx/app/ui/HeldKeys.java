@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes a held key run its command once. A key repeats only if it moves, types, or edits the text in which it was first
  * pressed. JavaFX does not mark repeats, so a repeat is a press without a release before it.
+ *
+ * <p>On macOS, a shortcut that is held together with Command may still run twice.
  */
 final class HeldKeys {
 

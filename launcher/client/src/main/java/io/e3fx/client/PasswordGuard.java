@@ -14,6 +14,9 @@ import java.util.function.Supplier;
  *
  * <p>An address with another ID gets no token either, because a restored etcd would wait for the token's Raft index
  * instead of responding.
+ *
+ * <p>v2 needs the password in every request. The ID is checked again whenever a connection has closed, so a proxy that
+ * changes its target and keeps its connections open goes unnoticed.
  */
 public final class PasswordGuard {
 

@@ -19,7 +19,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Derives the findings about certificates, with at most one expiry for each role. Used once, by one thread. */
+/**
+ * Derives the findings about certificates, with at most one expiry for each role. Used once, by one thread.
+ *
+ * <p>Only the dates of a peer certificate are checked, because a client cannot see which CAs and names the peers
+ * accept. No finding says that a peer certificate could not be read.
+ */
 final class CertificateFindings {
 
     private static final Duration EXPIRY_WARNING = Duration.ofDays(30);

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  *
  * <p>The exception's type and the step that failed give the usual error. Some rarer errors share that type, and a full
  * disk has none. These are recognized by the text that the C library gives for their number.
+ *
+ * <p>On Windows, a full disk is recognized only by its messages in English and Simplified Chinese.
  */
 public enum SystemError {
     ADDRESS_IN_USE(98, "Address already in use"),

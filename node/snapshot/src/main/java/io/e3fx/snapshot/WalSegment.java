@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 /**
  * A file {@code SEQUENCE-FIRSTINDEX.wal} of etcd's WAL. It is a series of frames, each a length and a padded
  * {@code walpb.Record}, followed by zeros. Confined to one thread.
+ *
+ * <p>A zeroed sector makes the rest of the segment unreadable.
  */
 final class WalSegment {
     static final Pattern NAME = Pattern.compile("[0-9a-f]{16}-[0-7][0-9a-f]{15}\\.wal");

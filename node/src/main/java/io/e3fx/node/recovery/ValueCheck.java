@@ -28,6 +28,8 @@ import java.util.stream.Collectors;
 /**
  * Checks the values of a result that the WAL does not confirm. All copies of a revision must agree, and a Kubernetes object
  * must decode. Used once, by one thread.
+ *
+ * <p>Encrypted values are not decoded and CBOR is not checked, so their corruption shows only if another copy differs.
  */
 final class ValueCheck {
     private final Recovered result;

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The last put that a watch has delivered. A restored cluster may pass its old revision before the app reconnects, and
  * then only its history shows the rollback. Confined to the watch's thread.
+ *
+ * <p>v2 and a compacted history cannot show that put. A restore then goes unnoticed once the revision has caught up, so
+ * the app reloads its keys after every total outage.
  */
 final class LastPut {
     private @Nullable KeyEntry entry;

@@ -32,6 +32,9 @@ import java.util.stream.Stream;
 /**
  * Sends the batches of a pass. It logs each transaction before it is sent, and gives each outcome to the log and the
  * task. Confined to one thread.
+ *
+ * <p>A transaction that the network has delayed can arrive after the user has undone or dismissed its task. It then
+ * changes keys without a message.
  */
 final class Batches implements Mutation.Listener {
     /** Finding a rejected key costs two requests, so a pass stops after this many, such as for a missing permission. */

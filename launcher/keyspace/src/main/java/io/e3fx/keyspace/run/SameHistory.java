@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 /**
  * Checks that a cluster has the history in which a log was written. The cluster ID does not show that: clusters with the
  * same flags have the same ID, and so may one that was recreated or restored from a backup.
+ *
+ * <p>A clone that was made after the logged writes has them too, so it passes for the original.
  */
 record SameHistory(RunContext context, RunLog log) {
     private static final int SAMPLED_STEPS = 8;

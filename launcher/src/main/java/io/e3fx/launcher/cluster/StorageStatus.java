@@ -43,7 +43,7 @@ public record StorageStatus(String cluster, Optional<SpaceQuota> quota, boolean 
     /** Returns the description and remedy for one of the {@link #alarms}. */
     public MachineFinding alarm(String alarm) {
         String name = cluster.equals(ClusterName.DEFAULT) ? "" : " " + cluster;
-        String disarm = "; then run 'etcdctl alarm disarm' with the variables of 'e3fx env" + name + " --api 3'.";
+        String disarm = "; then run 'etcdctl alarm disarm' with the variables of 'e3fx env" + name + "'.";
         return alarm.equals("NOSPACE")
                 ? MachineFinding.fail(
                         "alarm",

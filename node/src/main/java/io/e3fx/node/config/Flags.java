@@ -204,8 +204,7 @@ final class Flags {
             FlagTypes.SWITCH,
             "false",
             PROCESS,
-            "Serve the admin API only at 127.0.0.1, check host names on all addresses as on loopback, and list client"
-                    + " URLs of 127.0.0.1 with the request's host.");
+            "Serve the admin API only at 127.0.0.1, check host names everywhere, and list URLs with the request's host.");
     static final Flag<Boolean> VERSION =
             TABLE.define("version", FlagTypes.SWITCH, "false", PROCESS, "Print the versions and exit.");
     static final Flag<Boolean> HELP =

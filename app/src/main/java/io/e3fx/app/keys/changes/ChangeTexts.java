@@ -216,6 +216,7 @@ public final class ChangeTexts {
             case TaskFailure.Added _ -> texts.get("taskFailure.added");
             case TaskFailure.NotSelected _ -> texts.get("taskFailure.notSelected");
             case TaskFailure.LogFailed failed -> texts.get("taskFailure.log." + failed.cause(), failed.details());
+            case TaskFailure.ListChanged _ -> texts.get("taskFailure.listChanged");
             case TaskFailure.OtherHistory _ -> texts.get("taskFailure.otherHistory");
             case TaskFailure.NearQuota full -> full.describe(texts);
             case TaskFailure.Exists _ -> texts.get("taskFailure.exists");

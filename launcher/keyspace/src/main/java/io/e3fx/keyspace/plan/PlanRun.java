@@ -72,7 +72,7 @@ public record PlanRun(Destination destination, Plan plan, OperationLimits limits
             try {
                 Optional<KeyEntry> newer = list.newerKey(destination.keys());
                 if (newer.isPresent()) {
-                    task.skip(TaskFailure.conflict(newer.get().key(), Optional.empty(), Optional.of(newer.get())));
+                    task.fail(new TaskFailure.ListChanged(newer.get().key()), 0);
                     return false;
                 }
             } catch (EtcdException failure) {

@@ -49,6 +49,9 @@ public sealed interface TaskFailure {
         }
     }
 
+    /** The task did not start, because this key of a list that it would replace was written after the preview. */
+    record ListChanged(Key key) implements TaskFailure {}
+
     /** The cluster does not have the history in which the interrupted task ran. */
     record OtherHistory(Key key) implements TaskFailure {}
 
@@ -131,7 +134,7 @@ public sealed interface TaskFailure {
         return switch (this) {
             case Unsuccessful(var _, WriteOutcome.Conflict conflict, var _) ->
                 conflict.current().isPresent() ? LeftKeys.Reason.KEPT : LeftKeys.Reason.SKIPPED;
-            case Added _, NotSelected _, Exists _ -> LeftKeys.Reason.KEPT;
+            case Added _, NotSelected _, Exists _, ListChanged _ -> LeftKeys.Reason.KEPT;
             case Blocked _, HiddenKeysRemain _, Expired _, Permanent _ -> LeftKeys.Reason.SKIPPED;
             case Impossible(var _, UndoRejection rejection) ->
                 rejection == UndoRejection.EXPIRED ? LeftKeys.Reason.SKIPPED : LeftKeys.Reason.FAILED;

@@ -16,6 +16,8 @@ import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.LeasedKeys;
 import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.task.Job;
+import io.e3fx.keyspace.task.TaskFailure;
+import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import io.e3fx.testkit.KitKeys;
@@ -74,7 +76,7 @@ class ListModelTest {
         users.forEach(keys::put);
         users.put("/l/users/" + written, "new");
 
-        importText(
+        TaskReport report = importText(
                 "users: [{name: bob}, {name: carol}]",
                 "/l",
                 true,
@@ -82,6 +84,8 @@ class ListModelTest {
                 () -> keys.put("/l/users/" + written, "new"));
 
         assertThat(stored("/l/users")).isEqualTo(users);
+        assertThat(report.isAllDone()).isFalse();
+        assertThat(report.failures()).singleElement().isInstanceOf(TaskFailure.ListChanged.class);
     }
 
     @ParameterizedTest
@@ -146,9 +150,10 @@ class ListModelTest {
     }
 
     /** Applies the default selection, and all or some of the other rows in lists. */
-    private void importText(String yaml, String directory, boolean selectsAll, Random random, Runnable afterPreview) {
+    private TaskReport importText(
+            String yaml, String directory, boolean selectsAll, Random random, Runnable afterPreview) {
         Scope scope = random.nextBoolean() ? Scope.BOTH : Scope.SOURCE_ONLY;
-        var _ = kit.clock().call(() -> {
+        return kit.clock().call(() -> {
             try (Differences found = compare(yaml, directory, scope)) {
                 BitSet cleared = found.optionalRows();
                 found.optionalRows().stream()

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
  */
 final class KeysModel {
     private static final int STEPS = 40;
-    /** Longer than each pause after a failed read. The longest is 100 s, after a count has timed out. */
-    private static final Duration MAX_SETTLING = Duration.ofMinutes(2);
+    /** Longer than each pause after a failed read. */
+    private static final Duration MAX_SETTLING = Duration.ofSeconds(40);
     /** A screen must stay right for this long, so that what is still in flight cannot spoil it later. */
     private static final Duration QUIET = Duration.ofMillis(600);
     /** A v2 watch that has missed more events than this is not resumed. */

@@ -127,7 +127,10 @@ final class KitKeysSubject implements KeysSubject {
     @Override
     public void holdResponse(int number) {
         AtomicInteger before = new AtomicInteger(number % 4);
-        holds.add(cluster.traffic().holdNextResponse(request -> request.isRead() && before.getAndDecrement() <= 0));
+        Hold hold = cluster.traffic().holdNextResponse(request -> request.isRead() && before.getAndDecrement() <= 0);
+        holds.add(hold);
+        // The response is late, not lost. A listing that times out shows its error until the user retries.
+        kit.clock().schedule(Duration.ofSeconds(5), hold::release);
     }
 
     @Override

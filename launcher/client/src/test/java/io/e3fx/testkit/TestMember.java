@@ -7,7 +7,6 @@ import io.e3fx.node.api.http.Readiness;
 import io.e3fx.node.api.http.ServedMember;
 import io.e3fx.node.api.http.server.ApiSettings;
 import io.e3fx.node.api.http.server.InMemoryServer;
-import io.e3fx.node.api.v2.V2Api;
 import io.e3fx.node.api.v2.V2Limits;
 import io.e3fx.node.api.v3.AuthSettings;
 import io.e3fx.node.api.v3.V3Limits;
@@ -75,11 +74,7 @@ public final class TestMember {
                 new ApiSettings(List.of(), List.of(), ApiSettings.Access.DEFAULT),
                 ApiLimits.DEFAULT,
                 stats.metrics(),
-                apis.http(
-                        member,
-                        flags.servesV2() ? V2Api.Availability.OPEN : V2Api.Availability.OFF,
-                        V2Limits.DEFAULT,
-                        Optional.empty()),
+                apis.http(member, flags.v2(), V2Limits.DEFAULT, Optional.empty()),
                 apis.grpc(member, replica, limits, auth),
                 task -> clock.start(name, task));
         isRunning = true;

@@ -180,8 +180,10 @@ final class AccountFields {
     }
 
     private String effectOn(String otherKeyspace, Action action, boolean isLocal) {
-        boolean coversV2 = isLocal && action == Action.ENABLE && otherKeyspace.equals("v2");
-        return coversV2 ? ui.text("ENABLE.v2NeedsRoot") : ui.text(action + ".other", otherKeyspace);
+        if (action == Action.ENABLE && otherKeyspace.equals("v2")) {
+            return ui.text(isLocal ? "ENABLE.v2NeedsRoot" : "ENABLE.v2");
+        }
+        return ui.text(action + ".other", otherKeyspace);
     }
 
     AccountForm read() {

@@ -10,6 +10,8 @@ import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.cluster.ClusterClient;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.v2.AuthClient;
+import io.e3fx.client.v2.V2Client;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,10 +56,22 @@ public final class ApiSearch {
         if (v3 == Use.EMPTY && v2.compareTo(Use.EMPTY) > 0) {
             v3 = probe(access.with(ApiVersion.V3), true);
         }
+        if (v3 == Use.EMPTY && v2 == Use.PROTECTED && requiresV3Root(access)) {
+            return Optional.of(ApiVersion.V3);
+        }
         if (v2.compareTo(v3) > 0 && v2 != Use.EMPTY) {
             return Optional.of(ApiVersion.V2);
         }
         return v3 == Use.UNAVAILABLE ? Optional.empty() : Optional.of(ApiVersion.V3);
+    }
+
+    /** Such a denial comes from v3's auth, so it is no sign that v2 is in use. */
+    private static boolean requiresV3Root(ConnectionSettings access) throws InterruptedException {
+        try (V2Client client = Clients.v2(access.endpoints(), access.options())) {
+            return client.auth().protection().value() == AuthClient.Protection.V3_ROOT;
+        } catch (EtcdException _) {
+            return false;
+        }
     }
 
     /**

@@ -173,7 +173,7 @@ class AccessPageTest extends KitWindow {
         open(access(ApiVersion.V3));
         driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT4);
         driver.click("#accounts-ENABLE");
-        assertThat(driver.showsPartly("The v2 keys stay open")).isTrue();
+        assertThat(driver.showsPartly("the v2 keys stay open")).isTrue();
         driver.press(KeyCode.ESCAPE);
         driver.press(KeyCode.SHORTCUT, KeyCode.DIGIT2);
         driver.click("#maintenance-SNAPSHOT");

@@ -27,7 +27,6 @@ import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterListener;
 import io.e3fx.launcher.cluster.spec.ClusterName;
 import io.e3fx.launcher.cluster.spec.ClusterSettings;
-import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.LocalAccess;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
 import io.e3fx.launcher.cluster.spec.MemberMemory;
@@ -225,14 +224,7 @@ public final class UpReport implements ClusterListener {
         lines.addAll(FailedMember.outsideChanges(cluster.layout()));
         ListenReport.address(addresses.own())
                 .ifPresent(address -> lines.addAll(List.of("", "Also listening on " + address)));
-        if (cluster.layout()
-                .settings()
-                .listen()
-                .filter(ListenAddress::isWildcard)
-                .isPresent()) {
-            lines.add(
-                    "The members advertise 127.0.0.1. For clients that sync their endpoints, listen on a specific address.");
-        }
+
         lines.add("");
         lines.addAll(manualStart(cluster));
         lines.add("");

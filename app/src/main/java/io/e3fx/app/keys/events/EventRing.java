@@ -88,9 +88,8 @@ final class EventRing {
      */
     static boolean isInScope(Watch watch, Event event) {
         TreePath key = event.node().path();
-        boolean isInPlace = watch.scope() == Watch.Scope.KEY
-                ? key.bytes().equals(watch.key().bytes())
-                : key.isAtOrBelow(watch.key());
+        boolean isOneKey = watch.scope() == Watch.Scope.KEY || watch.key().isOwnKey();
+        boolean isInPlace = isOneKey ? key.bytes().equals(watch.key().bytes()) : key.isAtOrBelow(watch.key());
         return isInPlace
                 || (event.node() instanceof DirectoryNode
                         && event.isDelete()

@@ -63,6 +63,13 @@ class WatchedKeysViewModelTest {
     }
 
     @Test
+    void reportsChangesOfMarkedKeyThatHasKeysBelowIt() {
+        marked.toggle(TreePath.of("/app").asOwnKey());
+        accept(keys.put("/app/below", "1"), keys.put("/app", "1"));
+        assertThat(reported()).containsExactly("CREATED /app");
+    }
+
+    @Test
     void omitsOwnChangeEvenIfEventArrivesBeforeWriteResponse() {
         marked.toggle(TreePath.of("/key"));
         Event early = keys.put("/key", "1");

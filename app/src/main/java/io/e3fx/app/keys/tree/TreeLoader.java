@@ -178,6 +178,13 @@ public final class TreeLoader {
         updateFreshness();
     }
 
+    private void reloadIfOutdated(TreePath directory) {
+        if (outdated.contains(directory)) {
+            loads.enqueueLast(Set.of(directory));
+            updateFreshness();
+        }
+    }
+
     void clear() {
         loads.cancelAll();
         placeholders.clear();
@@ -305,7 +312,7 @@ public final class TreeLoader {
         }
         if (loaded.isBehind()) {
             outdated.add(directory);
-            background.mailbox().postAfter(EventOrder.RETRY_PAUSE, this::reloadOutdated);
+            background.mailbox().postAfter(EventOrder.RETRY_PAUSE, () -> reloadIfOutdated(directory));
         }
         changed(directory, directory.parent());
     }

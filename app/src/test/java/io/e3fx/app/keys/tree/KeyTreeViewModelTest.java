@@ -120,6 +120,24 @@ class KeyTreeViewModelTest {
     }
 
     @Test
+    void listsEachDirectoryOfALaggingMemberOnceASecond() {
+        keys.put("/d/e/a", "1");
+        model.reveal(TreePath.of("/d/e/a"));
+        model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex() + 1)));
+
+        for (int second = 0; second < 3; second++) {
+            keys.takeReads();
+            kit.clock().advance(Duration.ofSeconds(1));
+            assertThat(keys.takeReads()).containsExactlyInAnyOrder("/", "/d", "/d/e");
+        }
+
+        keys.put("/d/e/b", "2");
+        kit.clock().advance(Duration.ofSeconds(1));
+        assertThat(lines(model)).contains("/d/e/b");
+        assertThat(model.loader().freshnessProperty().get()).isEqualTo(Freshness.CURRENT);
+    }
+
+    @Test
     void treeIsStaleAfterMissedWatchEventsUntilAllDirectoriesAreReloaded() {
         keys.put("/d/a", "1");
         model.open(TreePath.ROOT);

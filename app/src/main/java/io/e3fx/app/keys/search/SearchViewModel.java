@@ -79,6 +79,9 @@ final class SearchViewModel implements AutoCloseable {
     /** The cached names are released this long after the last search. */
     private static final Duration CACHE_RETENTION = Duration.ofMinutes(10);
 
+    /** The hits in a queue vanish all the time, and each search walks the whole range. */
+    private static final Duration CONTINUATION_PAUSE = Duration.ofSeconds(10);
+
     private static final int MAX_PENDING_EVENTS = 5_000;
 
     private final Supplier<KeySource> source;
@@ -90,6 +93,7 @@ final class SearchViewModel implements AutoCloseable {
     private final Latest release;
     private final Latest lookup;
     private final Latest rematching;
+    private final Latest continuationPause;
     private final LeaseCountdowns leases;
     private final FxBatch<Boolean> progress;
     private final ReadOnlyObjectWrapper<Results> results =
@@ -100,6 +104,8 @@ final class SearchViewModel implements AutoCloseable {
     private Optional<EventOrder<Event>.Read> running = Optional.empty();
     /** The number of hits with which the search was cut off; 0 if it was not. */
     private int cutOffHits;
+
+    private boolean mayContinue = true;
 
     private Optional<NameCache> names = Optional.empty();
     private Optional<Search> search = Optional.empty();
@@ -137,6 +143,7 @@ final class SearchViewModel implements AutoCloseable {
         release = new Latest(background);
         lookup = new Latest(background);
         rematching = new Latest(background);
+        continuationPause = new Latest(background);
         emptied = new EmptiedDirectories<>(
                 () -> source.get().keys(), background, order, this::listsDirectory, this::noteEmptied);
         leases = new LeaseCountdowns(ids -> source.get().keys().leaseTimes(ids), background, this::loadTtls);
@@ -428,8 +435,11 @@ final class SearchViewModel implements AutoCloseable {
             endRunning().forEach(this::apply);
             // A search that was cut off continues once half of its hits are gone.
             if (search.filter(hits -> hits.hitCount() * 2 < cutOffHits).isPresent()) {
-                repeat();
-                return;
+                if (mayContinue) {
+                    continueSearch();
+                    return;
+                }
+                isOutdated = true;
             }
             emptied.check();
             search.ifPresent(this::rematch);
@@ -445,6 +455,15 @@ final class SearchViewModel implements AutoCloseable {
                 search.map(Search::scannedKeys).orElse(0L),
                 search.filter(Search::isByPrefix).isPresent(),
                 isOutdated));
+    }
+
+    private void continueSearch() {
+        mayContinue = false;
+        continuationPause.run(CONTINUATION_PAUSE, () -> true, _ -> {
+            mayContinue = true;
+            update();
+        });
+        repeat();
     }
 
     /** Matches in the background, because a value may be large and a pattern slow. */
@@ -488,5 +507,6 @@ final class SearchViewModel implements AutoCloseable {
     public void close() {
         reset();
         release.cancel();
+        continuationPause.cancel();
     }
 }

@@ -290,6 +290,25 @@ class SearchViewModelTest {
         assertThat(found()).hasSize(2 * Search.FIRST_KEYS);
     }
 
+    @Test
+    void searchOfADrainingQueueContinuesOnlyNowAndThen() {
+        keys.putMany(8 * Search.FIRST_KEYS, "/queue/%03d"::formatted, "");
+        type("/queue/");
+        AtomicInteger reads = countReads();
+
+        int consumed = 6 * Search.FIRST_KEYS;
+        for (int i = 0; i < consumed; i++) {
+            watch(keys.delete("/queue/%03d".formatted(i)));
+            kit.clock().advance(Duration.ofMillis(10));
+        }
+        assertThat(reads).hasValue(1);
+        assertThat(model.resultsProperty().get().isOutdated()).isTrue();
+
+        kit.clock().advance(Duration.ofSeconds(10));
+        assertThat(found()).hasSize(Search.FIRST_KEYS).startsWith("/queue/" + consumed);
+        assertThat(model.resultsProperty().get().isOutdated()).isFalse();
+    }
+
     @ParameterizedTest
     @EnumSource
     void reusesCachedNamesUntilWatchMissesEvents(ApiVersion api) {

@@ -138,7 +138,11 @@ public final class EventsTool implements Tool {
             openPane.run();
         });
         if (cluster.session().pastRevisions().isPresent()) {
-            new EventMenu(view.table(), page.text("directoryHistory.browse"), model::before, panes::follow)
+            new EventMenu(
+                            view.table(),
+                            page.text("directoryHistory.browse"),
+                            seen -> model.before(seen, view::rowOf),
+                            panes::follow)
                     .install(view);
         }
         commands.on(OPEN, () -> {

@@ -20,6 +20,7 @@ import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.kubernetes.EncryptionKeys;
@@ -86,7 +87,7 @@ final class EventsView extends BorderPane {
                 .hiddenBelow(760)
                 .column("value", 330, this::change)
                 .identifiedBy(EventsView::idOf)
-                .onOpen(seen -> page.cluster().keys().reveal(node(seen).path()));
+                .onOpen(seen -> page.cluster().keys().reveal(rowOf(seen)));
         // Only the key and the change shrink in a narrow window.
         Stream.of(0, 1, 2, 4).map(table.getColumns()::get).forEach(column -> column.setMinWidth(column.getPrefWidth()));
         table.empty().display(Icon.LIVE, "", "");
@@ -150,6 +151,14 @@ final class EventsView extends BorderPane {
 
     private static KeyNode node(ObservedEvent seen) {
         return seen.event().node();
+    }
+
+    /** An event has a key's plain path, which in the tree may be that of a directory. */
+    TreePath rowOf(ObservedEvent seen) {
+        if (node(seen) instanceof KeyRow row && !KeyEntry.isMarker(row)) {
+            return page.cluster().rowOf(row.path().key());
+        }
+        return node(seen).path();
     }
 
     private String change(ObservedEvent seen) {

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -158,14 +159,14 @@ public final class EventsViewModel {
      * Returns the link to the revision before an event. It selects the key, or the directory of all keys that the
      * revision is known to have changed, so that a restore takes a transaction back whole.
      */
-    public Link.TimeTravel before(ObservedEvent seen) {
+    public Link.TimeTravel before(ObservedEvent seen, Function<ObservedEvent, TreePath> rowOf) {
         Event event = seen.event();
-        TreePath key = event.node().path();
+        TreePath key = rowOf.apply(seen);
         TreePath common = Stream.of(
                         all.newestFirst(), listed.newestFirst(), state.get().events())
                 .flatMap(List::stream)
                 .filter(other -> other.event().revision() == event.revision())
-                .map(other -> other.event().node().path())
+                .map(rowOf)
                 .reduce(key, TreePath::commonPath);
         boolean isMissingBefore = event.isCreate() && common.equals(key);
         return new Link.TimeTravel(isMissingBefore ? key.parent() : common, event.revision() - 1);

@@ -10,9 +10,11 @@ import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.SentRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -143,6 +145,31 @@ class EventFilterWindowTest extends KitWindow {
                 .isTrue();
         put("/team/b", "1");
         driver.expect("the event", () -> rows().size() == 1 && !driver.showsPartly("does not exist yet"));
+    }
+
+    @Test
+    void eventOfAKeyWithKeysBelowItLeadsToThatKey() {
+        put("/shop/limit", "20");
+        put("/shop", "old");
+        connect();
+        driver.open("events");
+        put("/shop", "new");
+        filter("4");
+        Optional<TreePath> key = Optional.of(TreePath.of("/shop").asOwnKey());
+
+        driver.press(KeyCode.DOWN);
+        driver.press(KeyCode.ENTER);
+        driver.expect("the key", () -> selected().equals(key) && driver.value().equals("new"));
+
+        openMenu("Changed");
+        driver.robot().clickOn(TRAVEL);
+        driver.expect("the past", () -> shownRevision() == 3);
+        driver.expect(
+                "the old value", () -> selected().equals(key) && driver.value().equals("old"));
+    }
+
+    private Optional<TreePath> selected() {
+        return driver.workspace().keys().selectedProperty().get();
     }
 
     @Test

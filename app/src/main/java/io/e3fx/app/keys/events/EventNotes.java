@@ -71,9 +71,16 @@ record EventNotes(Page page) {
             case Past.Read(var coverage) ->
                 CoverageTexts.message(coverage, page.context().texts());
             case Past.OfRevision(long revision, RevisionChanges changes) ->
-                revisionNote(revision, changes, state.events().size());
+                revisionNote(revision, changes, countOf(revision, state));
             case Past.Failed(var problem) -> page.describe(problem);
         };
+    }
+
+    /** The list also has the events of the names that contain the number. */
+    private static int countOf(long revision, State state) {
+        return (int) state.events().stream()
+                .filter(seen -> seen.event().revision() == revision)
+                .count();
     }
 
     private String revisionNote(long revision, RevisionChanges changes, int listed) {

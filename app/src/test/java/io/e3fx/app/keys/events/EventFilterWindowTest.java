@@ -148,6 +148,19 @@ class EventFilterWindowTest extends KitWindow {
     }
 
     @Test
+    void namesWithTheNumberDoNotHideWhyARevisionHasNoEvents() {
+        put("/jobs/57", "1");
+        connect();
+        driver.open("events");
+
+        filter("57");
+
+        assertThat(rows()).containsExactly("2 CREATED /jobs/57");
+        assertThat(driver.shows("Revision 57 does not exist yet; the newest is 2."))
+                .isTrue();
+    }
+
+    @Test
     void eventOfAKeyWithKeysBelowItLeadsToThatKey() {
         put("/shop/limit", "20");
         put("/shop", "old");

@@ -40,7 +40,6 @@ public record PlanRun(Destination destination, Plan plan, OperationLimits limits
         MutationTask task = new MutationTask(destination.keys(), monitor, limits.requestsInFlight());
 
         if (!areListsUnchanged(task)) {
-            task.stop();
             return task.report();
         }
         for (PlanItem<KeyEntry> item : plan.leftPuts()) {
@@ -68,25 +67,35 @@ public record PlanRun(Destination destination, Plan plan, OperationLimits limits
 
     /** The guard of a write protects only its own key, so the other writes of its list would still be applied. */
     private boolean areListsUnchanged(MutationTask task) {
-        for (ReplacedList list : plan.replacedLists()) {
-            try {
-                Optional<KeyEntry> newer = list.newerKey(destination.keys());
-                if (newer.isPresent()) {
-                    task.fail(new TaskFailure.ListChanged(newer.get().key()), 0);
-                    return false;
-                }
-            } catch (EtcdException failure) {
-                task.skip(TaskFailure.rejected(new Key(list.prefix()), failure));
-                return false;
-            } catch (InterruptedException _) {
-                task.interrupted();
-                return false;
-            }
-            if (task.shouldStop()) {
-                return false;
-            }
+        List<Optional<TaskFailure>> failures;
+        try {
+            failures = destination.bulk().map(plan.replacedLists(), list -> check(list, task));
+        } catch (InterruptedException _) {
+            task.interrupted();
+            return false;
         }
-        return true;
+        if (failures.isEmpty() || !task.shouldStop()) {
+            return true;
+        }
+        failures.stream().flatMap(Optional::stream).findFirst().ifPresent(failure -> task.fail(failure, 0));
+        // A cancelled task without a step would count as complete.
+        task.expect(task.monitor().isCancelled() ? 1 : 0);
+        return false;
+    }
+
+    /** Stops the task if the list has changed or cannot be read, and returns the reason. */
+    private Optional<TaskFailure> check(ReplacedList list, MutationTask task) throws InterruptedException {
+        if (task.shouldStop()) {
+            return Optional.empty();
+        }
+        Optional<TaskFailure> failure;
+        try {
+            failure = list.newerKey(destination.bulk().keys()).map(newer -> new TaskFailure.ListChanged(newer.key()));
+        } catch (EtcdException e) {
+            failure = Optional.of(TaskFailure.rejected(new Key(list.prefix()), e));
+        }
+        failure.ifPresent(_ -> task.stop());
+        return failure;
     }
 
     private void log(LoggedRun run, MutationTask task) throws EtcdException, InterruptedException {

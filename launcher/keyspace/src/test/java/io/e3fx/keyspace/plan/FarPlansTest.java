@@ -8,6 +8,10 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.ImportSource;
+import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.run.LogFile;
 import io.e3fx.keyspace.task.ChangeId;
 import io.e3fx.keyspace.task.Job;
@@ -37,6 +41,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -126,6 +131,26 @@ class FarPlansTest {
 
         keys.cluster().put("/s/0/k/below", "makes its parent a directory");
         assertThat(run(25, remove).failures()).extracting(TaskFailure::key).containsExactly(Key.of("/s/0/k"));
+    }
+
+    @Test
+    void replacesManyListsWithoutARoundTripForEach() {
+        String yaml = IntStream.range(0, KEYS).mapToObj(i -> i + ": [a]\n").collect(Collectors.joining());
+
+        try (Differences found = within(
+                20,
+                () -> planner.compareFile(
+                        new ImportSource.Text(yaml, FileFormat.YAML),
+                        ReadOptions.DEFAULT,
+                        new KeyNaming(false, '/'),
+                        "/s",
+                        Plan.Kind.FROM_FILE,
+                        TreePlanner.Scope.SOURCE_ONLY))) {
+            TaskReport report =
+                    run(20, new PlanRun(TreePlanner.destination(keys), found.planOfAll(), LIMITS, kit.clock()));
+
+            assertThat(report.applied().count(KeyTally.Effect.DELETE)).isEqualTo(KEYS);
+        }
     }
 
     private void assertNoTtlWasRead() {

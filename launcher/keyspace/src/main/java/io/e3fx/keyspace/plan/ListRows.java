@@ -54,7 +54,7 @@ public final class ListRows {
             modRevisions[list] = Math.max(
                     modRevisions[list],
                     difference.current().map(KeyEntry::modRevision).orElse(0L));
-            rows.set(row, difference.kind().isApplicable());
+            rows.set(row, difference.kind().isApplicable() && !isExtraMarker(difference));
             if (difference.kind() == Kind.BLOCKED) {
                 blockedLists.set(list);
             }
@@ -85,9 +85,17 @@ public final class ListRows {
 
     private static SortedSet<Bytes> prefixes(Differences differences, BitSet rows, FileLists lists) {
         return rows.stream()
-                .mapToObj(row -> lists.prefixOf(differences.get(row).key()))
+                .mapToObj(differences::get)
+                .filter(difference -> !isExtraMarker(difference))
+                .map(difference -> lists.prefixOf(difference.key()))
                 .flatMap(Optional::stream)
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** An export omits the key that marks a directory for e3w. It is no field of an item, so it stays. */
+    private static boolean isExtraMarker(KeyDifference difference) {
+        return difference.kind() == Kind.ONLY_IN_TARGET
+                && KeyEntry.isMarker(difference.current().orElseThrow());
     }
 
     /** Returns the lists that have one of the rows. */

@@ -3,6 +3,7 @@ package io.e3fx.keyspace.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Walk;
 import io.e3fx.keyspace.formats.Export;
@@ -101,6 +102,24 @@ class ListModelTest {
         });
 
         assertThat(found).isEqualTo(leftoverCount);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"alice, 1", "carol, 1", "carol, 2"})
+    void directoryMarkerOfE3wIsNotLeftOver(String name, int storedCount) throws Exception {
+        for (int i = 0; i < storedCount; i++) {
+            keys.put("/l/users/" + i + "/name", "alice");
+            keys.put("/l/users/" + i, KeyEntry.MARKER);
+        }
+        String yaml = "users: [{name: " + name + "}]";
+
+        int leftoverCount = kit.clock().call(() -> {
+            try (Differences differences = compare(yaml, "/l", Scope.SOURCE_ONLY)) {
+                return differences.leftoverRows().cardinality();
+            }
+        });
+
+        assertThat(leftoverCount).isEqualTo(storedCount - 1);
     }
 
     /** Returns the number of lists that differ from the file afterwards. */

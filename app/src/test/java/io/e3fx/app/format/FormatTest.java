@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -165,6 +166,14 @@ class FormatTest {
     void detectsFormatDespiteSyntaxError(Format format, String value) {
         assertThat(Format.of(value)).isEqualTo(format);
         assertThat(Formats.check(format, value)).isInstanceOf(FormatCheck.Invalid.class);
+    }
+
+    @Test
+    @Timeout(value = 5, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void detectsJsonWithALongUnclosedStringInLinearTime() {
+        String escapedJson = "\\\"name\\\": 1, ".repeat(20_000);
+
+        assertThat(Format.guess("{\n  \"config\": \"" + escapedJson + "\n}")).isEqualTo(Format.JSON);
     }
 
     @ParameterizedTest

@@ -32,8 +32,11 @@ public enum Format {
      */
     private static final Pattern JSON_DIALECT = Pattern.compile("\\n\\{|\\s//|/\\*|\\$\\{|\\{\\{|\\{%");
 
-    /** A path such as {@code /pay/*} in a string does not begin a comment. */
-    private static final Pattern JSON_STRING = Pattern.compile("\"(?:[^\"\\\\\\n]++|\\\\.)*+\"");
+    /**
+     * A path such as {@code /pay/*} in a string does not begin a comment. An unclosed string matches too, or each of its
+     * escaped quotes would start another search.
+     */
+    private static final Pattern JSON_STRING = Pattern.compile("\"(?:[^\"\\\\\\n]++|\\\\.)*+\"?");
 
     /**
      * Detects the format, defaulting to plain text. A value with syntax errors is recognized only if it begins

@@ -147,6 +147,27 @@ class InitialSnapshotTest {
         }
     }
 
+    /** No flags would let this member rejoin, so its error must not advise others. */
+    @Test
+    void reportsLostDataDirectoryRatherThanOtherInitialState() throws Exception {
+        try (RaftCluster cluster = new RaftCluster(folder, 3, NO_SNAPSHOTS)) {
+            cluster.ids().forEach(id -> cluster.initialRevisions.put(id, new Revisions(5000, 0)));
+            cluster.startAll();
+            MemberId wiped = cluster.follower();
+            cluster.set(wiped, "/a", "1");
+            cluster.stop(wiped);
+            Folders.delete(folder.resolve(wiped.text()));
+
+            cluster.data.put(wiped, new DataId(7));
+            cluster.initialRevisions.put(wiped, Revisions.NONE);
+            cluster.start(wiped);
+            RaftCluster.await("the member exits", () -> !cluster.failures.isEmpty());
+            assertThat(cluster.failures.getFirst()).startsWith("member " + wiped + " has already been bootstrapped");
+            cluster.failures.clear();
+            cluster.stop(wiped);
+        }
+    }
+
     private static void stopRejected(RaftCluster cluster, MemberId id) throws IOException {
         RaftCluster.await("a member is rejected", () -> !cluster.failures.isEmpty());
         assertThat(cluster.failures).singleElement().asString().contains("member " + id, "--initial-revision");

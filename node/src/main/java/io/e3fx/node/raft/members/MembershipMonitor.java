@@ -413,6 +413,11 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     }
 
     @Override
+    public boolean isRegisteredWithOtherData(Handshake handshake) {
+        return verdict(parts.known(), handshake) == Verdict.OTHER_DATA;
+    }
+
+    @Override
     public Term term() {
         if (isStopping) {
             throw new IllegalStateException("this member is stopping");

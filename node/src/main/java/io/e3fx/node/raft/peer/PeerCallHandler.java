@@ -125,6 +125,9 @@ public final class PeerCallHandler implements PeerServer.Service {
          */
         CompletableFuture<View> onHandshake(Handshake handshake);
 
+        /** Whether the caller is registered with another data directory. */
+        boolean isRegisteredWithOtherData(Handshake handshake);
+
         Term term();
 
         /** Returns the cluster info for a joining member. */
@@ -260,7 +263,8 @@ public final class PeerCallHandler implements PeerServer.Service {
         }
         Handshake handshake = parseHandshake(Arrays.copyOfRange(content, Long.BYTES, content.length));
         long digest = ByteBuffer.wrap(content).getLong();
-        if (initialDigest.orElse(digest) != digest) {
+        // A member that has lost its data directory cannot rejoin with any flags, and the response says so.
+        if (initialDigest.orElse(digest) != digest && !host.isRegisteredWithOtherData(handshake)) {
             throw new PeerException(
                     Reason.NOT_DONE,
                     "it was bootstrapped with another --initial-snapshot, --initial-revision or --initial-v2-index");

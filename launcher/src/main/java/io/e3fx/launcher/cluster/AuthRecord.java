@@ -59,7 +59,7 @@ public record AuthRecord(Path folder) {
      *
      * @return the status with the current record
      */
-    public ClusterStatus reconcile(ClusterStatus observed) throws InterruptedException {
+    ClusterStatus reconcile(ClusterStatus observed) throws InterruptedException {
         if (!mayLackAuth(observed.layout().access()) || !isEnabled(observed)) {
             return observed;
         }

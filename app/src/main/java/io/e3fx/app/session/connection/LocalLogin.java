@@ -23,15 +23,13 @@ public final class LocalLogin {
     private Optional<Credentials> checked = Optional.empty();
     private int readsSinceCheck;
     private boolean isOutdated;
-    private boolean isReconciled;
 
     public LocalLogin(KnownCluster cluster) {
         this.cluster = cluster;
     }
 
     /** Reads the stored login. An outdated one lacks its file, so that copied commands prompt. Blocks, but may be polled. */
-    public synchronized Optional<Credentials> read(ClusterStatus observed) throws IOException {
-        ClusterStatus status = reconcileOnce(observed);
+    public synchronized Optional<Credentials> read(ClusterStatus status) throws IOException {
         Optional<Credentials> stored = status.layout().access().credentials();
         readsSinceCheck++;
         boolean isDue = !stored.equals(checked) || readsSinceCheck >= READS_PER_CHECK;
@@ -49,20 +47,6 @@ public final class LocalLogin {
             }
         }
         return isOutdated ? stored.map(LocalLogin::withoutFile) : stored;
-    }
-
-    /** Once is enough: it is for a cluster that an earlier release has left running, and every start does it too. */
-    private ClusterStatus reconcileOnce(ClusterStatus observed) {
-        if (isReconciled || !observed.quorum().hasMajority()) {
-            return observed;
-        }
-        isReconciled = true;
-        try {
-            return new AuthRecord(cluster.folder()).reconcile(observed);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return observed;
-        }
     }
 
     /** Tries the stored password in both APIs, as {@code env} does, and drops its file if it is outdated. Drops the login if the cluster needs none. Blocks. */

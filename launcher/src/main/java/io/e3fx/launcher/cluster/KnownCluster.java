@@ -21,6 +21,7 @@ import io.e3fx.launcher.cluster.spec.ClusterLayout;
 import io.e3fx.launcher.cluster.spec.ClusterRecord;
 import io.e3fx.launcher.cluster.spec.ListenAddress;
 import io.e3fx.launcher.cluster.spec.MemberLayout;
+import io.e3fx.launcher.cluster.spec.MemberMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -188,6 +189,15 @@ public final class KnownCluster {
     public Optional<ListenAddress> listenAddress() {
         try {
             return exists() ? readStatus().layout().settings().listen() : Optional.empty();
+        } catch (ClusterException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the stored value of {@code --memory}; empty also if the cluster does not exist or cannot be read. */
+    public Optional<MemberMemory> memory() {
+        try {
+            return files.record().flatMap(cluster -> cluster.settings().memory());
         } catch (ClusterException _) {
             return Optional.empty();
         }

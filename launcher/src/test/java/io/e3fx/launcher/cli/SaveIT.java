@@ -71,7 +71,9 @@ class SaveIT {
         assertThat(run("down", "copy").status()).isZero();
         assertThat(copy.folder().resolve("initial.snap")).doesNotExist();
         Files.delete(stopped);
-        assertThat(CommandProcess.run(home, "up", "copy", "--detach").status()).isZero();
+        assertThat(CommandProcess.run(home, "up", "copy", "--detach", "--memory", "1g")
+                        .status())
+                .isZero();
         assertThat(copy.endpoints()).hasSize(4);
         for (Endpoint each : copy.endpoints()) {
             assertThat(keys(v3(each, "range", "{" + KEY + "}"))).isEqualTo(now);
@@ -89,6 +91,7 @@ class SaveIT {
         CommandRun again = CommandProcess.run(home, "up", "copy", "-d", "-m", "1", "--from", running.toString());
         assertThat(again.status()).as(again.out()).isZero();
         assertThat(again.out() + again.err()).contains("discards the backup's history", "e3fx reset copy --forget");
+        assertThat(again.out()).as("the heap is the stored one").doesNotContain("so that the snapshot fits");
     }
 
     private CommandRun run(String... arguments) {

@@ -159,6 +159,9 @@ public final class UpCommand extends Subcommand {
                         known.exists() ? known.readStatus().layout().settings().memberFlags() : List.of();
                 requestedSpec = options.withMemberFlags(requestedSpec, context, stored, unsetFlags);
             }
+            boolean selectsMemory = from.isPresent()
+                    && options.memory().isEmpty()
+                    && known.memory().isEmpty();
             Optional<ClusterSettings> running;
             LocalCluster opened;
             try (BackupFile backup = new BackupFile(context)) {
@@ -197,6 +200,10 @@ public final class UpCommand extends Subcommand {
             }
             running.ifPresent(before ->
                     report.settingsPending(known.name(), before, opened.layout().settings()));
+            report.starting(opened.layout());
+            if (selectsMemory) {
+                opened.layout().settings().memory().ifPresent(report::memorySelected);
+            }
             return serve(known, opened, requestedSpec, report, shutdown);
         } catch (ClusterException e) {
             if (!shutdown.isInProgress()) {
@@ -226,10 +233,6 @@ public final class UpCommand extends Subcommand {
     private int serve(
             KnownCluster known, LocalCluster opened, ClusterSpec requested, UpReport report, UpShutdown shutdown)
             throws ClusterException, InterruptedException, IOException {
-        report.starting(opened.layout());
-        if (from.isPresent() && options.memory().isEmpty()) {
-            opened.layout().settings().memory().ifPresent(report::memorySelected);
-        }
         // With --auth, repeat the auth setup of an existing cluster, because the user may have disabled auth or changed
         // the root password.
         boolean restoresAuth =

@@ -129,8 +129,17 @@ final class DraftSaver {
                 : Optional.of(new WriteOutcome.Conflict(base.path().key(), current));
     }
 
-    /** Returns the TTL to save with, so that editing the value preserves the key's TTL or lease. */
-    private Ttl remainingTtl(KeyRow base) {
+    /** Returns the TTL to save with, so that editing the value preserves the key's TTL or lease. Blocks. */
+    private Ttl remainingTtl(KeyRow base) throws EtcdException, InterruptedException {
+        if (base.lease() == 0 && base.expires()) {
+            // A v2 expiration is a time on the server's clock, which may differ from this computer's.
+            Optional<Duration> left = access.getAt(base.path())
+                    .filter(now -> now.modRevision() == base.modRevision())
+                    .flatMap(KeyNode::remainingTtl);
+            if (left.isPresent()) {
+                return new Ttl.Unchanged(Ttl.of(left.get()).toSeconds());
+            }
+        }
         return new Ttl.Unchanged(base.expiration()
                 .map(expiration -> Duration.between(clock.instant(), expiration))
                 .flatMap(left ->

@@ -297,6 +297,28 @@ class EditorViewModelTest {
                 .isPresent();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {-300, 300})
+    void v2SaveKeepsTheTtlIfTheClocksDiffer(int skewSeconds) {
+        keys.use(ApiVersion.V2);
+        keys.put("/k", "old", Duration.ofSeconds(100));
+        EditorViewModel skewed = new EditorViewModel(
+                keys,
+                new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+                () -> kit.clock().instant().plusSeconds(skewSeconds),
+                _ -> Optional.empty());
+        skewed.select(Optional.of(TreePath.of("/k")));
+        skewed.edit();
+        skewed.type(Bytes.of("new"));
+        kit.clock().advance(Duration.ofSeconds(40));
+
+        skewed.save();
+
+        assertThat(keys.value("/k")).contains("new");
+        assertThat(keys.node("/k").flatMap(KeyNode::ttl).orElseThrow().toSeconds())
+                .isBetween(60L, 62L);
+    }
+
     @Test
     void v2SaveErrorReportsFirstMissingDirectory() {
         keys.use(ApiVersion.V2);

@@ -5,6 +5,7 @@ import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.changes.ChangeIntent;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.connection.ConnectionSettings;
+import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Impact;
@@ -21,6 +22,7 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.lease.Lease;
 import io.e3fx.client.tree.CreateInOrder;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
@@ -156,12 +158,26 @@ public final class NewNodeDialog extends RequestDialog {
             Label remark = message(text("new.ttl.sourceLease"));
             remark.visibleProperty().bind(ttl.textProperty().isEqualTo(ttl.getText()));
             append(remark);
-        } else {
-            source.expiration()
-                    .map(end -> Duration.between(context.clock().instant(), end))
-                    .ifPresent(left -> ttl.setText(Long.toString(Math.max(1, left.toSeconds()))));
+        } else if (source.expires()) {
+            suggestTtl(source);
         }
         show();
+    }
+
+    /** Reads what is left of the TTL, because a v2 expiration is a time on the server's clock, which may differ from ours. */
+    private void suggestTtl(KeyRow source) {
+        source.remainingTtl().ifPresent(this::showTtl);
+        String suggested = ttl.getText();
+        var _ = context.background()
+                .request(
+                        () -> access.getAt(source.path()).flatMap(KeyNode::remainingTtl),
+                        left -> left.filter(_ -> ttl.getText().equals(suggested))
+                                .ifPresent(this::showTtl),
+                        ShownErrors::logCause);
+    }
+
+    private void showTtl(Duration left) {
+        ttl.setText(Long.toString(left.toSeconds()));
     }
 
     /** Shows the dialog with this path entered, so that the user starts with the value. */

@@ -18,6 +18,7 @@ import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.OperationLimits;
@@ -32,6 +33,7 @@ import io.e3fx.testkit.TestKit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -153,6 +155,28 @@ class DialogsTest {
         assertThat(robot.lookup("#path-note").query().isVisible()).isEqualTo(key.contains("//"));
         robot.interact(robot.lookup("#dialog-action").queryButton()::fire);
         assertThat(keys.value(key)).contains("");
+    }
+
+    @Test
+    void duplicateOfV2KeyHasItsTtlIfTheClocksDiffer(FxRobot robot) {
+        keys.use(ApiVersion.V2);
+        KeyNode read = keys.put("/a", "1", Duration.ofSeconds(100)).node();
+        KeyRow source = new KeyRow(
+                read.path(),
+                read.value(),
+                read.expiration().map(end -> end.minusSeconds(300)),
+                read.ttl(),
+                read.modRevision(),
+                read.createRevision());
+        kit.clock().advance(Duration.ofSeconds(40));
+        var place = new NewNodeDialog.Place(TreePath.ROOT, access().with(ApiVersion.V2));
+
+        robot.interact(() -> new NewNodeDialog(stage, NewNodeDialog.Kind.KEY, place, keys, context, _ -> {})
+                .showCopy(source, TreePath.of("/b")));
+        robot.interact(robot.lookup("#dialog-action").queryButton()::fire);
+
+        assertThat(keys.node("/b").flatMap(KeyNode::ttl).orElseThrow().toSeconds())
+                .isBetween(60L, 62L);
     }
 
     @Test

@@ -3,6 +3,8 @@ package io.e3fx.app.format;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.keyspace.syntax.Formats;
+import io.e3fx.keyspace.syntax.Token;
+import java.util.BitSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -35,14 +37,18 @@ final class Dialects {
     /**
      * Validates a text that is not valid in its strict format.
      *
-     * @param allowsLooseJson whether comments and several lines of JSON are allowed
+     * @param stored the value that it replaces. If that is valid, its readers are not known to accept JSON with comments or
+     *     several lines of JSON, and its tags are data.
      */
-    static FormatCheck recheck(Format format, String text, FormatCheck.Invalid strictError, boolean allowsLooseJson) {
-        if (STATEMENT.matcher(text).find()) {
+    static FormatCheck recheck(Format format, String text, FormatCheck.Invalid strictError, String stored) {
+        boolean hasStatement = hasStatementOutsideStrings(format, text);
+        boolean needsStored = hasStatement || format == Format.JSON;
+        boolean isStoredValid = needsStored && Formats.check(format, stored) instanceof FormatCheck.Valid;
+        if (hasStatement && (!isStoredValid || countStatements(text) > countStatements(stored))) {
             return NO_ERROR;
         }
         String masked = withoutPlaceholders(format, text);
-        if (format == Format.JSON && allowsLooseJson) {
+        if (format == Format.JSON && !isStoredValid) {
             masked = withoutComments(masked);
             if (isJsonLines(masked)) {
                 return NO_ERROR;
@@ -56,6 +62,22 @@ final class Dialects {
         }
         // The strict message quotes the user's own characters.
         return error.line() == strictError.line() && error.column() == strictError.column() ? strictError : error;
+    }
+
+    /** A string may hold a template of its own, as the text of an alert does. */
+    private static boolean hasStatementOutsideStrings(Format format, String text) {
+        if (!STATEMENT.matcher(text).find()) {
+            return false;
+        }
+        BitSet strings = new BitSet();
+        Formats.tokens(format, text).stream()
+                .filter(token -> token.kind() == Token.Kind.STRING)
+                .forEach(token -> strings.set(token.from(), token.to()));
+        return STATEMENT.matcher(text).results().anyMatch(tag -> !strings.get(tag.start()));
+    }
+
+    private static long countStatements(String text) {
+        return STATEMENT.matcher(text).results().count();
     }
 
     /** Equal placeholders get equal masks, so that a YAML key is repeated only if it was before. */

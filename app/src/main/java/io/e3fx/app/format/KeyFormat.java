@@ -93,8 +93,7 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
         if (!(strict instanceof FormatCheck.Invalid error)) {
             return strict;
         }
-        boolean isStrictJson = format == Format.JSON && Formats.check(format, stored) instanceof FormatCheck.Valid;
-        return Dialects.recheck(format, text, error, !isStrictJson);
+        return Dialects.recheck(format, text, error, stored);
     }
 
     /** Returns the error of a text that is about to be written, unless the stored value has one that is as bad. */

@@ -46,6 +46,8 @@ class KeyFormatTest {
             a           | ``                                 | name: shop~port：80~mode: live            | YAML
             a           | ``                                 | server:~  host: a~  port:80~  mode: live  | YAML
             a.xml       | ``                                 | <a><b></a>                                | XML
+            a           | <a>{{#if b}}c{{/if}}</a>           | <a>{{#if b}}c{{/if}}<a>                   | XML
+            a           | a: '{{ if .B }}c{{ end }}'~d: 1    | a: {{ if .B }}c{{ end }}'~d: 1~ e: 2      | YAML
             a           | plain                              | {"a": 1 "b": 2}                           | JSON
             """)
     void asksAboutANewError(String name, String stored, String text, Format format) {
@@ -63,11 +65,25 @@ class KeyFormatTest {
             a      | a: 1~a: 2        | a: 1~a: 3
             a.json | a: 1~b: 2        | a: 1~b: 3
             a.json | ``               | ``
+            a      | a: '{{ end }}'~b: 1 | a: '{{ end }}'~{{ if .B }}~b: 1~{{ end }}
             a      | {"a": 1}         | {"a": {{ .A }}}
             """)
     void doesNotAskWithoutANewError(String name, String stored, String text) {
         assertThat(warning(name, stored.replace('~', '\n'), text.replace('~', '\n')))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            a.json | {"a": "{{#each b}}x{{/each}}", "c": 1}    | ,
+            a.json | {"a": "{% if b %}x{% endif %}", "c": 1}   | ,
+            a.yaml | a: '{{ if .B }}x{{ end }}'~c: [1]         | ]
+            a.yaml | a: >~  {{ range .B }}~  {{ end }}~c: [1]  | ]
+            """)
+    void templateInsideAStringExcusesNoError(String name, String lines, String removed) {
+        String valid = lines.replace('~', '\n');
+        assertThat(warning("a", valid, valid.replace(removed, ""))).isPresent();
+        assertThat(warning(name, "", valid.replace(removed, ""))).isPresent();
     }
 
     @Test

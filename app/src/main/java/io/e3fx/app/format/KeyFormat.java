@@ -22,7 +22,10 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
     private static final int MAX_SAMPLED_LINES = 200;
     private static final int MAX_SAMPLED_CHARS = 200;
     private static final Pattern YAML_LINE = Pattern.compile("- .*|[\\w.-]+(?::(?:\\p{Zs}.*)?|\uFF1A.*)");
-    private static final Pattern YAML_SECTION = Pattern.compile("[\\w.-]+[:\uFF1A]\\p{Zs}*");
+
+    /** A name without a value, and then an indented line or an item. Properties and robots.txt have empty values too. */
+    private static final Pattern YAML_SECTION =
+            Pattern.compile("(?m)^\\h*+[\\w.-]++[:\uFF1A]\\h*+\\R(?:\\h*+(?:#.*+)?\\R)*+(?:\\h|- )");
 
     /** Returns what a value in UTF-8 is as the {@link #stored} text. Binary data has no format. */
     public static String textOf(Bytes stored) {
@@ -74,7 +77,7 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
         if (!isMostlyYaml) {
             return false;
         }
-        if (lines.stream().anyMatch(YAML_SECTION.asMatchPredicate())) {
+        if (YAML_SECTION.matcher(text).find()) {
             return true;
         }
         String corrected = text.replace("\uFF1A", ": ").replace('\u00A0', ' ');

@@ -65,6 +65,8 @@ class KeyFormatTest {
             a      | a: 1~a: 2        | a: 1~a: 3
             a.json | a: 1~b: 2        | a: 1~b: 3
             a.json | ``               | ``
+            a      | ``               | User-agent: *~Disallow:
+            a      | ``               | db.password:~cors.origins: *
             a      | a: '{{ end }}'~b: 1 | a: '{{ end }}'~{{ if .B }}~b: 1~{{ end }}
             a      | {"a": 1}         | {"a": {{ .A }}}
             """)

@@ -65,14 +65,14 @@ public final class GuestLocator {
     /** Returns empty if no members are known, or if an entered address leads to another cluster. Blocks. */
     Optional<Round> locate(EnteredAddresses entered) throws InterruptedException {
         if (known.members().isEmpty()) {
-            list(entered);
+            list(entered.endpoints());
         }
         if (known.members().isEmpty()) {
             return Optional.empty();
         }
         foreign.clear();
         locator.useAddresses(entered);
-        Round round = locator.locate(known.members());
+        Round round = locateCurrent(entered);
         if (entered.endpoints().stream().anyMatch(foreign::contains)) {
             return Optional.empty();
         }
@@ -84,8 +84,19 @@ public final class GuestLocator {
         return Optional.of(new Round(locations, responses, round.shared()));
     }
 
-    private void list(EnteredAddresses entered) throws InterruptedException {
-        FanOut.poll(scheduler, entered.endpoints(), this::listAt).stream()
+    /** The known list may be outdated, so a responding member's own list replaces it. A silent one would delay the poll. */
+    private Round locateCurrent(EnteredAddresses entered) throws InterruptedException {
+        Set<Member> before = Set.copyOf(known.members());
+        Round round = locator.locate(known.members());
+        list(entered.endpoints().stream()
+                .filter(address -> round.at(address).isPresent())
+                .limit(1)
+                .toList());
+        return before.equals(Set.copyOf(known.members())) ? round : locator.locate(known.members());
+    }
+
+    private void list(List<Endpoint> addresses) throws InterruptedException {
+        FanOut.poll(scheduler, addresses, this::listAt).stream()
                 .flatMap(Optional::stream)
                 .findFirst()
                 .ifPresent(list -> known = new KnownMembers(list.clusterId(), list.value(), known.addresses()));

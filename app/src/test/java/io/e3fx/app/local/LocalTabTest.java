@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -186,6 +187,20 @@ class LocalTabTest extends KitWindow {
 
         assertThat(get("/k")).isEqualTo("restored");
         assertThat(driver.workspace().editor().draftKeys()).containsExactly(KEY);
+    }
+
+    @Test
+    void overviewHasTheVersionAndTheIdOnASmallScreen() {
+        put("/large", "x".repeat(200_000));
+        driver.robot().interact(() -> wiring.window().window().setWidth(1366));
+        driver.open("overview");
+        driver.advance(Duration.ofSeconds(2));
+        TableView<?> table = driver.robot().lookup("#members-table").query();
+
+        assertThat(FxExtension.onFx(() -> List.copyOf(table.getVisibleLeafColumns())))
+                .extracting(column -> column.getText())
+                .contains("Version", "ID");
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
     }
 
     @Test

@@ -17,7 +17,7 @@ final class MemberColumns {
     /** The lengths below are for this font size, and grow with the zoom. */
     private static final double BASE_FONT_SIZE = 13;
 
-    private static final double PADDING = 26;
+    private static final double PADDING = 20;
     private static final double HEADER_PADDING = 2;
     private static final double SHORTENED_NAME_WIDTH = 130;
 

@@ -9,7 +9,6 @@ import io.e3fx.node.machine.Command;
 import io.e3fx.node.machine.Consensus;
 import io.e3fx.node.machine.DataFormat;
 import io.e3fx.node.machine.MembershipChanges;
-import io.e3fx.node.machine.State;
 import io.e3fx.node.raft.peer.FirstElection;
 import io.e3fx.node.raft.peer.PeerCallHandler;
 import io.e3fx.node.raft.peer.PeerLinks;
@@ -56,6 +55,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
     private final PauseTolerance pauses;
     private final TerminationListener terminationListener;
     private final Handshakes handshakes;
+    private final FormatUpgrade formats;
     private final VoterReconciler reconciler;
     private final ElectionGate gate;
     private final BootstrapVoteGate voteGate;
@@ -74,7 +74,6 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
      */
     private volatile Set<MemberId> formerMembers = Set.of();
 
-    private CompletableFuture<?> formatUpgrade = CompletableFuture.completedFuture(null);
     private volatile boolean hasUnknownCaller;
     private volatile boolean isStarted;
     private volatile boolean isStopping;
@@ -118,6 +117,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
                 parts.links()::sendHandshake,
                 limits.handshakes(),
                 System::nanoTime);
+        this.formats = new FormatUpgrade(parts.consensus(), parts.known(), handshakes, parts.clock());
         this.reconciler = new VoterReconciler(
                 self.member(), parts.control(), new ReconcilerCluster(), limits.voters(), System::nanoTime);
         this.gate = new ElectionGate(
@@ -294,7 +294,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
         requests.tick();
         if (votes.isReadyLeader()) {
-            raiseFormat();
+            formats.raise();
         }
         checkVerdicts();
     }
@@ -306,37 +306,9 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
         }
     }
 
-    /**
-     * Proposes data format 2, which the v3 API needs, once all members support it. The cluster upgrades to a later
-     * format only when a command needs that format.
-     */
-    private void raiseFormat() {
-        if (formatUpgrade.isDone()
-                && parts.consensus().applied().state().format() == DataFormat.ONE
-                && supports(DataFormat.TWO)) {
-            formatUpgrade = parts.consensus()
-                    .propose(new Command.RaiseFormat(
-                            DataFormat.TWO, parts.clock().instant()));
-        }
-    }
-
-    /**
-     * Whether the cluster uses this data format or all members support it. A member that has published its attributes
-     * must be reachable. The others have never served a client and are assumed to support the format, except for an
-     * initial member that has reported an older one.
-     */
+    /** Whether the cluster uses this data format or all members support it. */
     public boolean supports(DataFormat format) {
-        State state = parts.consensus().applied().state();
-        if (state.format().compareTo(format) >= 0) {
-            return true;
-        }
-        // While the log is replayed, only the stored membership shows who has published.
-        return allSupport(state.membership(), format)
-                && allSupport(parts.known().membership(), format);
-    }
-
-    private boolean allSupport(Membership membership, DataFormat format) {
-        return membership.members().stream().allMatch(member -> handshakes.supports(member, format));
+        return formats.supports(format);
     }
 
     private void checkVerdicts() {
@@ -570,7 +542,7 @@ public final class MembershipMonitor implements PeerCallHandler.Host, AutoClosea
 
         @Override
         public boolean supports(DataFormat format) {
-            return MembershipMonitor.this.supports(format);
+            return formats.supports(format);
         }
 
         @Override

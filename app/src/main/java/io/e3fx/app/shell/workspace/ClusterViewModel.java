@@ -76,9 +76,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
 
     private final MemberActions memberActions;
     private final KeyspaceSession session;
-    private final KubernetesGuard guard;
-    private final ReadOnlyObjectWrapper<KubernetesGuard.State> guardState =
-            new ReadOnlyObjectWrapper<>(KubernetesGuard.State.IDLE);
+    private final GuardTracker kubernetes;
     private final TasksViewModel tasks;
     private final UndoViewModel changes;
     private final ReadOnlyObjectWrapper<KeySource> source;
@@ -123,7 +121,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         FxBatch<LoggedRequest> sent =
                 new FxBatch<>(mailbox, batch -> requestListeners.forEach(listener -> listener.accept(batch)));
         session = opener.open(updates::add, polls::add, sent::add);
-        guard = new KubernetesGuard(session.sampler(), () -> mailbox.post(this::showGuard));
+        kubernetes = new GuardTracker(session, context.background());
 
         health = new HealthViewModel(session, memberActions, members.advice(context.texts()), context.clock());
         requestListeners.add(health::acceptRequests);
@@ -141,7 +139,12 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                         () -> session.clusterId().orElse(""),
                         Address.join(session.access().storageKeys()));
         changes = new UndoViewModel(
-                guard.guard(session.keys()), logs, tasks, context.background(), context.clock(), this::acceptSilent);
+                kubernetes.guard().guard(session.keys()),
+                logs,
+                tasks,
+                context.background(),
+                context.clock(),
+                this::acceptSilent);
         source = new ReadOnlyObjectWrapper<>(new KeySource.Live(access()));
         keys = new KeyTreeViewModel(
                 session.access().start(),
@@ -213,12 +216,12 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
 
     @Override
     public KubernetesGuard kubernetesGuard() {
-        return guard;
+        return kubernetes.guard();
     }
 
     @Override
     public ReadOnlyObjectProperty<KubernetesGuard.State> guardStateProperty() {
-        return guardState.getReadOnlyProperty();
+        return kubernetes.stateProperty();
     }
 
     /** The changes made through this window. */
@@ -519,10 +522,6 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         }
     }
 
-    private void showGuard() {
-        guardState.set(guard.state());
-    }
-
     private void acceptWatchUpdates(List<WatchUpdate> updates) {
         if (!source().isPast()) {
             keys.accept(updates);
@@ -533,24 +532,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
             hadOutage |= watch.since().isPresent();
             boolean wasNarrowed = watch.state() == ConnectionStatus.State.NARROWED;
             watch = watch.after(update);
-            if (update instanceof WatchUpdate.Changed(Event event)) {
-                guard.observe(event.node());
-            } else if (update instanceof WatchUpdate.Narrowed) {
-                // A new sample could read many megabytes each time that the tab returns to the full watch.
-                guard.distrustSample();
-            } else if (update instanceof WatchUpdate.Reload && !wasNarrowed) {
-                guard.invalidateSample();
-                // Let the guard search for Kubernetes data now, so that the next write need not wait for the search. If
-                // the search fails, the next write repeats it.
-                var _ = context.background()
-                        .request(
-                                () -> {
-                                    guard.check(List.of(), List.of());
-                                    return true;
-                                },
-                                _ -> {},
-                                _ -> {});
-            }
+            kubernetes.accept(update, wasNarrowed);
         }
         status.set(watch.with(keys.loader().freshnessProperty().get()));
         if (hadOutage && watch.since().isEmpty()) {

@@ -135,6 +135,10 @@ public final class ClusterAccounts {
         return version.get();
     }
 
+    public boolean isAuthEnabled() throws EtcdException, InterruptedException {
+        return polls.isAuthEnabled();
+    }
+
     public Accounts read() throws EtcdException, InterruptedException {
         return polls.read();
     }

@@ -473,13 +473,11 @@ public final class Session implements KeyspaceSession, RawRequests {
     }
 
     private AccountsVersion accountsVersion() {
-        if (!(pollClient instanceof V3Client v3)) {
+        if (!(pollClient instanceof V3Client)) {
             return new AccountsVersion.Unneeded();
         }
         OptionalLong revision = probes.authRevision(lastPoll);
-        return revision.isPresent()
-                ? new AccountsVersion.Known(revision.getAsLong(), v3.calls().hasToken())
-                : new AccountsVersion.Unknown();
+        return revision.isPresent() ? new AccountsVersion.Known(revision.getAsLong()) : new AccountsVersion.Unknown();
     }
 
     @Override

@@ -7,7 +7,9 @@ import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Poll;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.auth.Accounts;
+import io.e3fx.client.auth.Role;
 import java.time.Duration;
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
@@ -16,16 +18,20 @@ import javafx.beans.value.ObservableValue;
  * Keeps the users and roles current. Reading each of them costs etcd a Raft entry, so they are read again only after
  * their {@link AccountsVersion} has changed. Confined to the FX thread.
  */
-final class AccountsPoll {
+final class AccountsPoll implements AutoCloseable {
 
     private static final int MIN_PAUSE_SECONDS = 10;
 
-    /** What a read depends on. A tab without a user notices only by its status that authentication was enabled. */
+    /** What a read depends on. */
     private record Inputs(AccountsVersion version, boolean needsLogin) {}
 
     private final ClusterAccounts accounts;
     private final ShownCluster cluster;
     private final Poll<Accounts> poll;
+
+    /** Notices that authentication was enabled, which the version does not reveal. */
+    private final Poll<Boolean> enabling;
+
     private final BooleanProperty isManual = new SimpleBooleanProperty();
     private Inputs read;
 
@@ -39,6 +45,22 @@ final class AccountsPoll {
         });
         poll.repeatOnlyWhen(this::isDue);
         cluster.onRecovery(poll::recover);
+
+        enabling = new Poll<>(background, _ -> Duration.ofSeconds(MIN_PAUSE_SECONDS), () -> accounts::isAuthEnabled);
+        enabling.activeProperty()
+                .bind(Bindings.createBooleanBinding(
+                        this::awaitsEnabling, poll.activeProperty(), poll.valueProperty(), poll.failureProperty()));
+        var _ = enabling.valueProperty().subscribe(isEnabled -> {
+            if (isEnabled.orElse(false)) {
+                poll.refresh();
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        enabling.close();
+        poll.close();
     }
 
     Poll<Accounts> poll() {
@@ -52,6 +74,17 @@ final class AccountsPoll {
 
     private Inputs inputs() {
         return new Inputs(accounts.version(), cluster.statusProperty().get().needsLogin());
+    }
+
+    /** Enabling needs a root user. Without one, each check would needlessly count as a failed request in etcd's metrics. */
+    private boolean awaitsEnabling() {
+        boolean isCurrent =
+                poll.activeProperty().get() && poll.failureProperty().get().isEmpty();
+        boolean mayBeEnabled = poll.valueProperty()
+                .get()
+                .filter(shown -> !shown.isEnabled() && shown.user(Role.ROOT).isPresent())
+                .isPresent();
+        return isCurrent && mayBeEnabled && !(accounts.version() instanceof AccountsVersion.Unneeded);
     }
 
     private boolean isDue() {

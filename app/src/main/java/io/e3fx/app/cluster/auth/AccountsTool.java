@@ -74,7 +74,7 @@ public final class AccountsTool implements Tool {
         panes.addPage(ID, page.text("page.access"), Icon.USERS, view::get);
         commands.on(OPEN, () -> panes.open(ID));
         panes.onLink(Link.SignIn.class, _ -> showForm(Action.SIGN_IN, AccountSelection.initial(accounts.user())));
-        page.scope().add(poll::close);
+        page.scope().add(updates::close);
         List<PaletteAction> creations = Stream.of(Action.ADD_USER, Action.ADD_ROLE)
                 .map(action -> new PaletteAction(page.text("page.access"), page.text("accounts." + action), () -> {
                     panes.open(ID);

@@ -13,6 +13,7 @@ import io.e3fx.app.ui.PageHeader;
 import io.e3fx.app.ui.Poll;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Table;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.client.auth.Role;
 import io.e3fx.icons.Icon;
@@ -266,7 +267,13 @@ final class AccountsView extends BorderPane {
             Nodes.show(button, isLive && applies(action));
         });
         String enabled = currentUser.map(this::signedInAs).orElse(ui.text("on"));
+        // Only a cluster with authentication denies a read.
+        boolean isDenied = poll.failureProperty()
+                .get()
+                .filter(cause -> cause.needsLogin() || cause.is(EtcdException.Reason.PERMISSION_DENIED))
+                .isPresent();
         state.setText(now.accounts()
+                .filter(read -> read.isEnabled() || !isDenied)
                 .map(read -> read.isEnabled() ? enabled : ui.text(read.requiresV3Root() ? "v3Root" : "off"))
                 .orElse(poll.failureProperty().get().isPresent() ? "" : page.text("tree.loading")));
         Stream<String> obstacles = Stream.of(Action.values())

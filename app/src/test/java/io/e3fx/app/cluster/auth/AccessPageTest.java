@@ -8,6 +8,7 @@ import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.WriteCaution;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Credentials;
 import io.e3fx.client.auth.Accounts;
 import io.e3fx.json.JsonObject;
 import io.e3fx.node.v3.ByteString;
@@ -18,6 +19,7 @@ import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -245,6 +247,33 @@ class AccessPageTest extends KitWindow {
                 return log.isPresent() && Files.readString(log.get()).contains(line);
             }
         });
+    }
+
+    /** As for a user who is known by a certificate, neither the auth revision nor the tab's status reveals it. */
+    @Test
+    void noticesThatAnotherClientHasEnabledAuthentication() {
+        cluster.traffic()
+                .setServerTime(100, sent -> Duration.ofMinutes(sent.target().equals("/metrics") ? 10 : 0));
+        openBeforeAuthIsEnabled(TestCluster.ROOT);
+
+        driver.expect("the new state", () -> driver.showsPartly("You are signed in as root"));
+    }
+
+    @Test
+    void doesNotCallAuthenticationDisabledOnceThePasswordIsRejected() {
+        openBeforeAuthIsEnabled(new Credentials("root", "wrong"));
+
+        assertThat(driver.showsPartly("Authentication is disabled")).isFalse();
+    }
+
+    private void openBeforeAuthIsEnabled(Credentials user) {
+        cluster.addUser("root");
+        open(access(ApiVersion.V3).withCredentials(user, Accounts.UNKNOWN));
+        driver.open("access");
+        driver.advance(Duration.ofSeconds(12));
+        driver.expect("the old state", () -> driver.showsPartly("Authentication is disabled"));
+        cluster.commit(new V3AuthChange.Enable());
+        driver.advance(Duration.ofSeconds(12));
     }
 
     private void openAsRoot(ConnectionSettings access) {

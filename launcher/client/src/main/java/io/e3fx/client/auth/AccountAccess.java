@@ -11,6 +11,9 @@ public interface AccountAccess {
 
     Accounts read() throws EtcdException, InterruptedException;
 
+    /** Whether authentication is enabled. Unlike {@link #read}, this adds no Raft entry. */
+    boolean isAuthEnabled() throws EtcdException, InterruptedException;
+
     /**
      * Reads which keys the user may write. Do not poll it: etcd writes each read of a user or a role to the Raft log.
      * Returns {@link WritableKeys#ALL} for the v2 API, which does not show users their own roles.

@@ -31,6 +31,11 @@ final class V2AccountAccess implements AccountAccess {
     }
 
     @Override
+    public boolean isAuthEnabled() throws EtcdException, InterruptedException {
+        return auth.isEnabled().value();
+    }
+
+    @Override
     public Accounts read() throws EtcdException, InterruptedException {
         AuthClient.Protection protection = auth.protection().value();
         boolean isOn = protection == AuthClient.Protection.V2_AUTH;

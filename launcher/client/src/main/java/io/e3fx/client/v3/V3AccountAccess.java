@@ -98,11 +98,9 @@ public final class V3AccountAccess implements AccountAccess {
         return new Accounts(true, Accounts.Scope.OWN, List.of(user), lookUpAll(user.roles(), this::role));
     }
 
-    /**
-     * Whether authentication is enabled. Finds out by logging in with empty credentials and inspecting the error,
-     * because that works for every user and etcd version.
-     */
-    private boolean isAuthEnabled() throws EtcdException, InterruptedException {
+    /** Logs in with empty credentials and inspects the error, because that works for every user and etcd version. */
+    @Override
+    public boolean isAuthEnabled() throws EtcdException, InterruptedException {
         try {
             calls.call(V3Method.AUTHENTICATE, AuthenticateRequest.getDefaultInstance());
             return true;

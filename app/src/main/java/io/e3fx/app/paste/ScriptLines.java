@@ -88,9 +88,9 @@ final class ScriptLines {
         try {
             return reader.line(shell, number);
         } catch (UnsupportedSyntaxException _) {
-            reader.unfollow(number);
             shell.returnTo(start);
             shell.skip(++syntaxErrors > MAX_SYNTAX_ERRORS ? ShellWords.REST : ANY_LINE);
+            reader.noteSyntaxError(number, shell.since(start));
             return Write.mentioned(shell.since(start), Reason.SYNTAX);
         }
     }

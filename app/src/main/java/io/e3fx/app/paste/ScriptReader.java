@@ -75,6 +75,7 @@ final class ScriptReader {
     /** Whether a command that fails ends the script, as after {@code set -e}. */
     private boolean exitsOnFailure;
 
+    private boolean runsEtcdctl;
     private boolean hasPut;
     private boolean mayDefinePut;
     private boolean isAfterPipe;
@@ -84,9 +85,21 @@ final class ScriptReader {
         return unfollowedLine;
     }
 
-    /** Returns the number of the last line so far that runs etcdctl by its name, or {@link #NO_LINE}. */
+    /** Returns the number of the last line so far that may run etcdctl by its name, or {@link #NO_LINE}. */
     int lastEtcdctlLine() {
         return lastEtcdctlLine;
+    }
+
+    /** Whether such a line has no unknown wrapper, which may also be the start of a sentence. */
+    boolean runsEtcdctl() {
+        return runsEtcdctl;
+    }
+
+    void noteSyntaxError(int number, String source) {
+        unfollow(number);
+        if (source.contains("etcdctl ")) {
+            lastEtcdctlLine = number;
+        }
     }
 
     Optional<Default> firstDefault() {
@@ -248,9 +261,9 @@ final class ScriptReader {
 
     private Status runCommand(Launch.Command command, Context context, Statement statement) {
         String words = Word.join(Word.afterAssignments(statement.words()), " ").text();
-        boolean isDirect = context.hops.stream().noneMatch(Hop.Unknown.class::isInstance);
-        if (isDirect && Launch.namesEtcdctl(words) && !command.arguments().isEmpty()) {
+        if (Launch.namesEtcdctl(words) && !command.arguments().isEmpty()) {
             lastEtcdctlLine = line;
+            runsEtcdctl |= context.hops.stream().noneMatch(Hop.Unknown.class::isInstance);
         }
         Optional<Write> write = Write.of(context.command(command, ""), context.route);
         if (write.isEmpty()) {

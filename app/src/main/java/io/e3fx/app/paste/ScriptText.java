@@ -24,17 +24,16 @@ public record ScriptText(String text, boolean isV2, TabAddresses addresses, Mess
         if (PastedPuts.isTooLong(text)) {
             return new Calls(false, true, false);
         }
-        boolean runs = false;
         boolean mayWrite = false;
         boolean isConfigured = false;
-        for (ScriptLines script = ScriptLines.of(text); script.hasNext(); ) {
+        ScriptLines script = ScriptLines.of(text);
+        while (script.hasNext()) {
             ScriptLines.Line line = script.next();
             boolean isCall = script.reader.lastEtcdctlLine() == line.first();
-            runs |= isCall;
             mayWrite |= !line.writes().isEmpty();
             isConfigured |= isCall && line.source().contains("ETCDCTL_");
         }
-        return new Calls(runs, mayWrite, isConfigured);
+        return new Calls(script.reader.runsEtcdctl(), mayWrite, isConfigured);
     }
 
     @Override

@@ -5,10 +5,15 @@ import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.TextReaders;
 import io.e3fx.keyspace.formats.TextReaders.Calls;
 import io.e3fx.keyspace.task.Messages;
+import java.util.regex.Pattern;
 
 /** A pasted text that may be a script, for a tab with v2 or v3 keys. Immutable. */
 public record ScriptText(String text, boolean isV2, TabAddresses addresses, Messages texts)
         implements TextReaders.Commands {
+
+    /** An option, an address or a variable follows curl in a command, but not in "Use curl to call the API". */
+    private static final Pattern PROGRAM =
+            Pattern.compile("etcdctl(\\.exe)?\\s|\\setcdctl$|e3fx ctl |curl(\\.exe)?\\s+\\S{0,200}?([-/:$%<]|\\.\\w)");
 
     @Override
     public ImportSource.Parsed read() throws InvalidFileException {
@@ -38,6 +43,6 @@ public record ScriptText(String text, boolean isV2, TabAddresses addresses, Mess
 
     @Override
     public boolean namesProgram(String part) {
-        return Launch.MENTION.matcher(part).find() || part.contains("e3fx ctl ");
+        return PROGRAM.matcher(part).find();
     }
 }

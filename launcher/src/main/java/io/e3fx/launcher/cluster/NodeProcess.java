@@ -69,7 +69,7 @@ final class NodeProcess {
     private record ManagedProcess(ProcessHandle handle, Optional<Process> child) {
         /** An adopted member's parent is the init process, which may take seconds to reap it. */
         boolean hasExited() {
-            return !handle.isAlive() || (child.isEmpty() && Signals.isZombie(handle.pid()));
+            return child.isPresent() ? !handle.isAlive() : Signals.hasExited(handle);
         }
 
         OptionalInt exitCode() {
@@ -208,7 +208,7 @@ final class NodeProcess {
     void awaitExitOrStop(Duration deadline) throws InterruptedException {
         Optional<ManagedProcess> running = markStopRequested();
         if (running.isPresent() && !isPaused()) {
-            var _ = exitsWithin(running.get().handle(), deadline);
+            var _ = awaitExit(running.get(), deadline);
         }
         stop(deadline);
     }
@@ -351,7 +351,7 @@ final class NodeProcess {
         return exiting.hasExited();
     }
 
-    static boolean exitsWithin(ProcessHandle exiting, Duration deadline) throws InterruptedException {
+    private static boolean exitsWithin(ProcessHandle exiting, Duration deadline) throws InterruptedException {
         try {
             exiting.onExit().get(deadline.toMillis(), TimeUnit.MILLISECONDS);
             return true;

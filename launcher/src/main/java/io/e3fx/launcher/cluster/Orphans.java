@@ -12,6 +12,8 @@ final class Orphans {
     /** How long orphaned members may take to exit and release their ports. */
     static final Duration DEADLINE = Duration.ofSeconds(6);
 
+    private static final Duration PAUSE = Duration.ofMillis(10);
+
     private Orphans() {}
 
     /**
@@ -32,12 +34,12 @@ final class Orphans {
     static void awaitExit(Iterable<ProcessHandle> orphans) throws InterruptedException {
         long end = System.nanoTime() + DEADLINE.toNanos();
         for (ProcessHandle orphan : orphans) {
-            if (Signals.isPaused(orphan.pid())) {
-                orphan.destroyForcibly();
-            }
-            if (!NodeProcess.exitsWithin(orphan, Duration.ofNanos(Math.max(0, end - System.nanoTime())))) {
-                orphan.destroyForcibly();
-                orphan.onExit().join();
+            boolean isPaused = Signals.isPaused(orphan.pid());
+            while (!Signals.hasExited(orphan)) {
+                if (isPaused || System.nanoTime() - end >= 0) {
+                    orphan.destroyForcibly();
+                }
+                Thread.sleep(PAUSE);
             }
         }
     }

@@ -70,6 +70,11 @@ public final class Signals {
         }
     }
 
+    /** Unlike {@link ProcessHandle#onExit}, does not wait for the parent to reap the process, which it may never do. */
+    public static boolean hasExited(ProcessHandle process) {
+        return !process.isAlive() || isZombie(process.pid());
+    }
+
     /** Returns whether all threads of a Linux process have exited, although its parent has not reaped it yet. */
     public static boolean isZombie(long pid) {
         Path process = Path.of("/proc", Long.toString(pid));

@@ -11,6 +11,34 @@
     <test.moduleArgs>@src/main/jvm/own-javafx.options --add-modules=jdk.httpserver</test.moduleArgs>
     <!-- These tests are bound by CPU time, and each JVM compiles JavaFX again. -->
     <test.forks>2</test.forks>
+    <!-- The app's JVM options, for the files in src/main/jvm. They are here because window.options cannot have comments. -->
+    <app.tuning>
+      <!-- ZGC and Shenandoah load large directories more slowly on two cores. -->
+      -XX:+UseG1GC
+      <!-- The JVM would not start if JAVA_TOOL_OPTIONS selected a second collector. -->
+      -XX:-UseParallelGC -XX:-UseSerialGC -XX:-UseShenandoahGC -XX:-UseZGC
+      <!-- A later JDK may drop an option. JvmOptionsIT checks that JDK 25 knows all of them. -->
+      -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:+UnlockExperimentalVMOptions
+      <!-- The default initial heap depends on the machine's memory. InitialHeapSize would conflict with a user's -Xms. -->
+      -Xms128m -XX:MinHeapSize=32m
+      <!-- On a busy machine, the pause goal would shrink the young generation, and otherwise it would fill the heap. -->
+      -XX:NewSize=32m -XX:MaxNewSize=64m
+      <!-- In smaller regions, each copy of a 1 MiB value is humongous, and typing in it costs 40% more CPU time. -->
+      -XX:G1HeapRegionSize=4m
+      <!-- G1 grows the heap whenever pauses take 1% of the time, to 1.4 GB for 250 MB of live objects. These make that rare, and one region at a time. -->
+      -XX:GCTimeRatio=1 -XX:G1ExpandByPercentOfAvailable=0
+      <!-- Only IdleCollector shrinks the heap, so that the launch and everyday actions have room. -->
+      -XX:MinHeapFreeRatio=22 -XX:MaxHeapFreeRatio=85
+      -XX:+UseCompactObjectHeaders
+      <!-- glibc would keep the memory that the compilers have freed. Only Linux can trim, and other systems would print a warning. -->
+      -XX:TrimNativeHeapInterval=5000 -Xlog:trimnative=off
+      <!-- As in command.options. -->
+      -XX:UserThreadWaitAttemptsAtExit=0 -XX:-AOTAdapterCaching
+      <!-- Replaying a profile doubles the compilers' time. -->
+      -XX:-AOTReplayTraining
+      <!-- Compile late with C2, which would take a third of the launch's CPU time, but is needed for large tasks and TLS. -->
+      -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000
+    </app.tuning>
   </properties>
 
   <dependencies>
@@ -45,7 +73,7 @@
             <configuration>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <resources>
-                <resource><directory>src/main/jvm</directory></resource>
+                <resource><directory>src/main/jvm</directory><filtering>true</filtering></resource>
                 <!-- The Dock icon on macOS. -->
                 <resource><directory>../icons/target/packaging</directory><includes><include>e3fx.icns</include></includes></resource>
               </resources>
@@ -148,7 +176,7 @@
       </properties>
     </profile>
     <!-- Benchmarks use the same garbage collector and compilers as the app. -->
-    <profile><id>bench</id><properties><test.forks>1</test.forks><test.argLine>-Dglass.platform=Headless -Dprism.order=sw @src/main/jvm/tuning.options</test.argLine></properties></profile>
+    <profile><id>bench</id><properties><test.forks>1</test.forks><test.argLine>-Dglass.platform=Headless -Dprism.order=sw @target/lib/tuning.options</test.argLine></properties></profile>
     <profile><id>display</id><properties><test.forks>1</test.forks><test.argLine>-Dprism.order=sw</test.argLine></properties></profile>
     <profile><id>pictures</id><properties><test.forks>1</test.forks><test.argLine>-Dprism.order=sw</test.argLine></properties></profile>
     <profile>

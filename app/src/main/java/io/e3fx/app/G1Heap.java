@@ -4,7 +4,7 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import io.e3fx.client.transport.Scheduler;
 import java.lang.management.ManagementFactory;
 
-/** This JVM's heap, as the options in {@code window.options} size it. */
+/** This JVM's heap, as the options in the POM's {@code app.tuning} size it. */
 final class G1Heap implements IdleCollector.Heap {
     private static final String MIN_FREE = "MinHeapFreeRatio";
     private static final String MAX_FREE = "MaxHeapFreeRatio";

@@ -65,7 +65,7 @@ class SnapshotBenchmark {
         System.out.print(run(
                 java,
                 "-Xmx512m",
-                "@src/main/jvm/tuning.options",
+                "@target/lib/tuning.options",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-De3fx.bench.megabytes=" + FILE_MB,
                 "-cp",

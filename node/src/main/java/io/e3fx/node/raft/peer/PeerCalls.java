@@ -74,7 +74,7 @@ public final class PeerCalls {
 
     /**
      * A {@link #HANDSHAKE} of an initial member. Request: the digest of its initial state (8 bytes), and the handshake.
-     * Fails with the reason {@code NOT_DONE} if the recipient has another digest. Earlier releases reject this kind.
+     * Fails with the reason {@code NOT_DONE} if the recipient has another digest.
      */
     static final int HANDSHAKE_WITH_DIGEST = 15;
 

@@ -106,7 +106,7 @@ public final class PeerLinks implements AutoCloseable {
                 .thenApply(View::of);
     }
 
-    /** Omits the digest if it is unknown, or if the peer rejects that call, as an earlier release does. */
+    /** Omits the digest if it is unknown. */
     private CompletableFuture<byte[]> handshake(PeerLink link, byte[] handshake) {
         if (initialDigest.isEmpty()) {
             return link.call(PeerCalls.HANDSHAKE, handshake, attemptTimeout);
@@ -115,10 +115,7 @@ public final class PeerLinks implements AutoCloseable {
                 .putLong(initialDigest.getAsLong())
                 .put(handshake)
                 .array();
-        return link.call(PeerCalls.HANDSHAKE_WITH_DIGEST, request, attemptTimeout)
-                .exceptionallyCompose(failure -> hasReason(failure, PeerException.Reason.REJECTED)
-                        ? link.call(PeerCalls.HANDSHAKE, handshake, attemptTimeout)
-                        : CompletableFuture.failedFuture(failure));
+        return link.call(PeerCalls.HANDSHAKE_WITH_DIGEST, request, attemptTimeout);
     }
 
     /** Whether the last handshake with this peer failed because the two have different initial states. */

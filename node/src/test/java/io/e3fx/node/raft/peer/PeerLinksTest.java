@@ -2,7 +2,6 @@ package io.e3fx.node.raft.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.node.cluster.ClusterId;
 import io.e3fx.node.cluster.DataId;
 import io.e3fx.node.cluster.MemberId;
 import io.e3fx.node.cluster.MemberUrl;
@@ -13,9 +12,6 @@ import io.e3fx.node.peer.PeerNetwork;
 import io.e3fx.node.peer.PeerServer;
 import io.e3fx.node.raft.RaftCluster;
 import io.e3fx.node.raft.peer.PeerMessages.Handshake;
-import io.e3fx.node.raft.peer.PeerMessages.Verdict;
-import io.e3fx.node.raft.peer.PeerMessages.View;
-import io.e3fx.node.raft.peer.PeerMessages.Votes;
 import io.e3fx.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -24,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -59,28 +53,6 @@ final class PeerLinksTest {
         }
     }
 
-    @Test
-    void omitsDigestForPeerOfEarlierRelease() throws Exception {
-        MemberUrl url = RaftCluster.freeUrl();
-        MemberId peer = new MemberId(7);
-        Handshake handshake = new Handshake(new ClusterId(1), new MemberId(42), new DataId(1), peer);
-        View view = new View(
-                peer, new DataId(2), 3, Verdict.WELCOME, new Votes(false, 1, 1, Set.of(peer), true, Optional.empty()));
-        PeerServer.Service earlier = (kind, content) -> {
-            if (kind != PeerCalls.HANDSHAKE || !Handshake.of(content).equals(handshake)) {
-                throw new PeerException(Reason.REJECTED, "unknown call type");
-            }
-            return CompletableFuture.completedFuture(view.toBytes());
-        };
-        try (PeerServer _ = serve(url, earlier);
-                PeerNetwork network = new PeerNetwork(Optional.empty(), Optional.empty(), Optional.empty(), MAX_BYTES);
-                PeerLinks links =
-                        new PeerLinks(handshake.cluster(), OptionalLong.of(5), network, Duration.ofSeconds(30))) {
-            network.remember(peer, url);
-            assertThat(links.sendHandshake(peer, handshake).join()).isEqualTo(view);
-        }
-    }
-
     private static String response(PeerLinks links, Handshake handshake) {
         return links.sendHandshake(handshake.to(), handshake)
                 .handle((_, failure) -> String.valueOf(failure))
@@ -88,12 +60,9 @@ final class PeerLinksTest {
     }
 
     private static PeerServer serve(MemberUrl url, Reason reason, String response) throws IOException {
-        return serve(url, (_, _) -> {
+        PeerServer.Service service = (_, _) -> {
             throw new PeerException(reason, response);
-        });
-    }
-
-    private static PeerServer serve(MemberUrl url, PeerServer.Service service) throws IOException {
+        };
         PeerServer server = new PeerServer(
                 List.of(new InetSocketAddress(url.host(), url.port())),
                 Optional.empty(),

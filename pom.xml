@@ -4,7 +4,7 @@
 
   <groupId>io.e3fx</groupId>
   <artifactId>e3fx</artifactId>
-  <version>1.11.0</version>
+  <version>1.12.0</version>
   <packaging>pom</packaging>
   <name>e3fx</name>
   <description>Desktop app and local clusters for etcd</description>

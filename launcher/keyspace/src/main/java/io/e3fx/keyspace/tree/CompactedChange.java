@@ -34,11 +34,18 @@ final class CompactedChange {
     private final Map<Key, KeyWrite> last = new HashMap<>();
     private final Map<Key, Current> current = new HashMap<>();
     private final Map<Key, Doubt> doubts = new HashMap<>();
-    private final Set<Bytes> hashesOfDeleted = new HashSet<>();
+
+    /** For each hash, how many more put keys have that value now than deleted keys have it in the snapshot. */
+    private final Map<Bytes, Integer> surplus = new HashMap<>();
+
+    /** A move has as many puts as deletes. */
+    private final boolean mayBeMove;
+
     private int restoredCount;
 
     /** Takes all writes of the change, with their revisions. */
     CompactedChange(List<KeyWrite> writes) {
+        mayBeMove = 2 * writes.stream().filter(KeyWrite::isDelete).count() == writes.size();
         writes.stream()
                 .sorted(Comparator.comparingLong(CompactedChange::revision))
                 .forEach(write -> {
@@ -73,6 +80,9 @@ final class CompactedChange {
             if (!isAsLeft) {
                 doubts.put(write.key(), Doubt.WRITTEN_SINCE);
             }
+            if (now != null && !write.isDelete()) {
+                surplus.merge(now.valueHash(), 1, Integer::sum);
+            }
         }
     }
 
@@ -104,6 +114,8 @@ final class CompactedChange {
             if (!found.contains(key)) {
                 doubts.put(key, firstWrite(key).isDelete() ? Doubt.DELETED_AND_LOST : Doubt.OVERWRITTEN_AND_LOST);
                 lost.accept(new KeyEntry(key, Optional.of(Bytes.EMPTY), Optional.empty(), Optional.empty(), 0, 0));
+            } else if (mayBeOnlyCopy(key)) {
+                doubts.putIfAbsent(key, Doubt.ONLY_COPY);
             }
         }
     }
@@ -112,7 +124,7 @@ final class CompactedChange {
     private void noteOld(KeyEntry old) {
         KeyWrite write = firstWrite(old.key());
         if (write.isDelete()) {
-            hashesOfDeleted.add(hash(old));
+            surplus.merge(hash(old), -1, Integer::sum);
             return;
         }
         Current now = current.get(old.key());
@@ -135,17 +147,14 @@ final class CompactedChange {
 
     /** Whether a created key may be the only copy of a deleted one, as after a rename. */
     boolean mayHaveOnlyCopies() {
-        if (doubts.containsValue(Doubt.DELETED_AND_LOST)) {
-            return true;
-        }
-        long deletedCount = first.values().stream().filter(KeyWrite::isDelete).count();
-        if (deletedCount == 0 || 2 * deletedCount != first.size()) {
-            return false;
-        }
-        // A move has as many puts as deletes. It may have moved newer values than the snapshot has.
-        return current.entrySet().stream()
-                .filter(entry -> wasCreated(entry.getKey()))
-                .anyMatch(entry -> !hashesOfDeleted.contains(entry.getValue().valueHash()));
+        return doubts.containsValue(Doubt.DELETED_AND_LOST)
+                || current.keySet().stream().filter(this::wasCreated).anyMatch(this::mayBeOnlyCopy);
+    }
+
+    /** A move may have moved a newer value than the snapshot has. */
+    private boolean mayBeOnlyCopy(Key key) {
+        Current now = current.get(key);
+        return mayBeMove && now != null && surplus.getOrDefault(now.valueHash(), 0) > 0;
     }
 
     private KeyWrite firstWrite(Key key) {

@@ -93,6 +93,8 @@ public final class TreePlanner {
         WRITTEN_SINCE,
         /** The key had further writes between the snapshot and the change, or that is unknown. */
         OUTDATED_IN_SNAPSHOT,
+        /** The change has overwritten the key, perhaps with a moved value that the snapshot lacks. */
+        ONLY_COPY,
         OVERWRITTEN_AND_LOST,
         DELETED_AND_LOST
     }

@@ -7,6 +7,8 @@ import io.e3fx.client.ApiVersion;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.EventType;
+import io.e3fx.keyspace.plan.Differences;
+import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.task.KeyWrite;
 import io.e3fx.keyspace.task.WrittenKeys;
 import io.e3fx.testkit.KitKeys;
@@ -104,6 +106,28 @@ class ChangedKeysTest {
         }
 
         assertMismatch(false);
+    }
+
+    @Test
+    void marksTheKeysThatOthersWroteDuringOrAfterAChangeWithoutItsWrites() throws Exception {
+        List.of("/changed", "/deleted", "/during", "/later", "/recreated").forEach(key -> cluster.put(key, "old"));
+        List.of("/changed", "/new", "/newAndDuring", "/later").forEach(this::put);
+        List.of("/during", "/newAndDuring").forEach(key -> cluster.put(key, "theirs"));
+        cluster.delete("/recreated");
+        cluster.put("/recreated", "theirs");
+        List.of("/during", "/recreated").forEach(this::put);
+        delete("/deleted");
+        cluster.put("/later", "theirs");
+
+        TreePlanner.Reversal found = new TreePlanner(keys, OperationLimits.defaults(), kit.clock())
+                .compareBefore(WrittenKeys.of(mine).withWrites(List.of()));
+
+        try (Differences rows = found.differences()) {
+            assertThat(rows.list()).hasSize(7);
+            assertThat(found.writtenSince().stream()
+                            .mapToObj(row -> rows.get(row).key().toString()))
+                    .containsExactlyInAnyOrder("/during", "/newAndDuring", "/recreated", "/later");
+        }
     }
 
     @ParameterizedTest

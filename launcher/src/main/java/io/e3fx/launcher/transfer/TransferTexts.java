@@ -37,7 +37,7 @@ public final class TransferTexts {
                         FailureText.of(cause);
                     case TaskFailure.Unsuccessful(var _, WriteOutcome.Unknown _, var _) ->
                         "no response, so it may have been written";
-                    case TaskFailure.ListChanged _ -> "another client changed its list, so nothing was imported";
+                    case TaskFailure.ListChanged _ -> "another client changed the list, so nothing was imported";
                     case TaskFailure.Blocked _ -> "permission denied";
                     case TaskFailure.Expired _ -> "expired before it was written";
                     case TaskFailure.LogFailed failed -> "cannot use the temporary folder: " + failed.details();

@@ -1,12 +1,16 @@
 package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.keyspace.formats.FileLists;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -40,6 +44,7 @@ public final class ListRows {
         }
         int[] listOfRow = new int[differences.list().size()];
         long[] modRevisions = new long[prefixes.size()];
+        Map<Integer, List<Key>> keptKeys = new HashMap<>();
         BitSet rows = new BitSet();
         BitSet blockedLists = new BitSet();
         for (int row = 0; row < listOfRow.length; row++) {
@@ -54,13 +59,17 @@ public final class ListRows {
             modRevisions[list] = Math.max(
                     modRevisions[list],
                     difference.current().map(KeyEntry::modRevision).orElse(0L));
+            if (difference.kind() == Kind.CHANGED || difference.kind() == Kind.SAME) {
+                keptKeys.computeIfAbsent(list, _ -> new ArrayList<>()).add(difference.key());
+            }
             rows.set(row, difference.kind().isApplicable() && !isExtraMarker(difference));
             if (difference.kind() == Kind.BLOCKED) {
                 blockedLists.set(list);
             }
         }
         List<ReplacedList> replaced = IntStream.range(0, prefixes.size())
-                .mapToObj(list -> new ReplacedList(prefixes.get(list), modRevisions[list]))
+                .mapToObj(list -> new ReplacedList(
+                        prefixes.get(list), modRevisions[list], keptKeys.getOrDefault(list, List.of())))
                 .toList();
         return new ListRows(replaced, listOfRow, rows, blockedLists);
     }

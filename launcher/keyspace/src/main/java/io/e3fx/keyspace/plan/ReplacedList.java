@@ -2,27 +2,42 @@ package io.e3fx.keyspace.plan;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
-import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Scan;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A list that a plan replaces as a whole. Immutable.
  *
  * @param modRevision that of the newest key that the preview has seen in it
+ * @param keptKeys those that the preview has seen in it, and that the file has too
  */
-public record ReplacedList(Bytes prefix, long modRevision) {
-    /** Returns a key that was written after the preview. It would stay, and become a field of another item. Blocks. */
-    Optional<KeyEntry> newerKey(KeyValues keys) throws EtcdException, InterruptedException {
-        List<KeyEntry> newer = new ArrayList<>();
-        var _ = keys.scan(Scan.keysOnly(prefix, Bytes.EMPTY), key -> {
-            if (newer.isEmpty() && key.modRevision() > modRevision) {
-                newer.add(key);
+public record ReplacedList(Bytes prefix, long modRevision, List<Key> keptKeys) {
+    public ReplacedList {
+        keptKeys = List.copyOf(keptKeys);
+    }
+
+    /**
+     * Returns a key that was written after the preview, and would become a field of another item. Returns the list's
+     * prefix if a key was deleted that the new list needs. Blocks.
+     */
+    Optional<Key> findChange(KeyValues keys) throws EtcdException, InterruptedException {
+        List<Key> newer = new ArrayList<>();
+        Set<Key> missing = new HashSet<>(keptKeys);
+        var _ = keys.scan(Scan.keysOnly(prefix, Bytes.EMPTY), entry -> {
+            missing.remove(entry.key());
+            if (newer.isEmpty() && entry.modRevision() > modRevision) {
+                newer.add(entry.key());
             }
         });
-        return newer.stream().findFirst();
+        if (!newer.isEmpty()) {
+            return Optional.of(newer.getFirst());
+        }
+        return missing.isEmpty() ? Optional.empty() : Optional.of(new Key(prefix));
     }
 }

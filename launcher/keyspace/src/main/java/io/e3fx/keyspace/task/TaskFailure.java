@@ -49,7 +49,7 @@ public sealed interface TaskFailure {
         }
     }
 
-    /** The task did not start, because this key of a list that it would replace was written after the preview. */
+    /** The task did not start, because a list that it would replace, or this key of it, was changed after the preview. */
     record ListChanged(Key key) implements TaskFailure {}
 
     /** The cluster does not have the history in which the interrupted task ran. */

@@ -89,6 +89,31 @@ class ListModelTest {
         assertThat(report.failures()).singleElement().isInstanceOf(TaskFailure.ListChanged.class);
     }
 
+    /** The first item is changed, and has a field that is left over. The second is unchanged. */
+    @ParameterizedTest
+    @CsvSource({
+        "V3, 0/name, false", "V3, 1/name, false", "V3, 0/admin, true",
+        "V2, 0/name, false", "V2, 1/name, false", "V2, 0/admin, true"
+    })
+    void deleteAfterThePreviewKeepsTheWholeListUnlessTheFileLacksTheKey(
+            ApiVersion api, String deleted, boolean isImported) throws Exception {
+        keys.use(api);
+        Map.of("0/name", "alice", "0/admin", "true", "1/name", "carol")
+                .forEach((field, value) -> keys.put("/l/users/" + field, value));
+
+        TaskReport report = importText(
+                "users: [{name: bob}, {name: carol}, {name: dave}]",
+                "/l",
+                true,
+                new Random(1),
+                () -> keys.delete("/l/users/" + deleted));
+
+        assertThat(report.failures().stream().anyMatch(TaskFailure.ListChanged.class::isInstance))
+                .isEqualTo(!isImported);
+        assertThat(keys.value("/l/users/0/admin").isEmpty()).isEqualTo(isImported);
+        assertThat(keys.value("/l/users/2/name").isPresent()).isEqualTo(isImported);
+    }
+
     @ParameterizedTest
     @CsvSource({"a, 0", "b, 1"})
     void leasedKeyIsLeftOverOnlyInAChangedList(String item, int leftoverCount) {

@@ -279,7 +279,76 @@ class ComparisonPlanTest {
 
         String limited = "{\"kvs\":[{\"key\":\"%s\",\"value\":\"\"}],\"more\":true,\"count\":3}"
                 .formatted(Bytes.of("/app/a").base64());
-        assertThat(kinds(ofFile("b.json", limited, "/app", Scope.BOTH))).doesNotContainValue(Kind.ONLY_IN_TARGET);
+        Differences partial = ofFile("b.json", limited, "/app", Scope.BOTH);
+        assertThat(kinds(partial)).doesNotContainValue(Kind.ONLY_IN_TARGET);
+        assertThat(partial.planWithout(new BitSet()).deletes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void setsApartALeasedKeyThatTheFileLacks(ApiVersion api) throws Exception {
+        here.use(api);
+        here.put("/app/a", "1");
+        here.put("/app/b", "1");
+        here.put("/app/lock", "1", Duration.ofSeconds(600));
+
+        Differences found = ofFile("x.env", "a=\n", "/app", Scope.BOTH);
+
+        assertThat(keys(found, found.leasedRows())).containsExactly("/app/lock");
+        assertThat(keys(found, found.optionalRows())).containsExactly("/app/b", "/app/lock");
+        assertThat(found.planWithout(found.optionalRows()).deletes()).isEmpty();
+        assertThat(found.planOfAll().deletes()).isEmpty();
+    }
+
+    @Test
+    void listWithABlockedKeyIsNotWritten() throws Exception {
+        here.use(ApiVersion.V2);
+        List.of("/app/users/0", "/app/users/1/name", "/app/users/2/name").forEach(key -> here.put(key, "old"));
+
+        Differences found = ofFile("a.yaml", "{a: 1, users: [{name: a}, {name: b}]}", "/app", Scope.SOURCE_ONLY);
+        Plan plan = found.planWithout(new BitSet());
+
+        assertThat(plan.puts()).map(put -> put.target().toString()).containsExactly("/app/a");
+        assertThat(plan.deletes()).isEmpty();
+    }
+
+    @Test
+    void listIsClearedAsAWholeAndNotWrittenUnlessItCanBeChecked() throws Exception {
+        List.of("/app/users/0", "/app/users/1").forEach(key -> here.put(key, "old"));
+        Differences found = ofFile("a.yaml", "users: [new]", "/app", Scope.SOURCE_ONLY);
+        assertThat(keys(found, found.optionalRows())).containsExactly("/app/users/0", "/app/users/1");
+        assertThat(planFor(found, Set.of(Key.of("/app/users/0"))).puts()).isEmpty();
+        assertThat(planFor(found, Set.of(Key.of("/app/users/1"))).deletes()).isEmpty();
+
+        here.member().kill();
+
+        assertThat(run(found.planOfAll()).failures()).singleElement().returns(Key.of("/app/users/"), TaskFailure::key);
+    }
+
+    @Test
+    void restoreNeedsConsentForALeaseEvenIfValuesAreEqualOrEdited() throws Exception {
+        KitKeys backup = new KitKeys(kit, ApiVersion.V3);
+        List.of("/a/edited", "/a/released").forEach(key -> backup.put(key, "1", Duration.ofSeconds(600)));
+        List.of("/a/plain", "/a/same", "/a/taken").forEach(key -> backup.put(key, "1"));
+        here.put("/a/same", "1");
+        here.put("/a/taken", "1", Duration.ofSeconds(600));
+        Differences found =
+                planner().compareSnapshot(backup, List.of(TreePath.of("/a")), _ -> Map.of(), Scope.SOURCE_ONLY);
+
+        Differences edited =
+                found.withEdits(List.of(new ValueEdit(0, found.plan().puts().getFirst(), Bytes.of("2"))));
+
+        assertThat(keys(edited, edited.optionalRows())).containsExactly("/a/edited", "/a/released", "/a/taken");
+        assertThat(found.plan().puts())
+                .filteredOn(put -> !found.plan().mayEdit(put))
+                .map(put -> put.target().toString())
+                .containsExactly("/a/same");
+    }
+
+    private static List<String> keys(Differences differences, BitSet rows) {
+        return rows.stream()
+                .mapToObj(row -> differences.get(row).key().toString())
+                .toList();
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.Guard;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
@@ -16,6 +17,7 @@ import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.Targets;
+import io.e3fx.keyspace.disk.DiskLists;
 import io.e3fx.keyspace.plan.Plan.Kind;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
@@ -30,6 +32,7 @@ import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +43,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class PlanRunTest {
@@ -273,6 +277,68 @@ class PlanRunTest {
                 .containsExactly(Key.of("/a/k"));
         assertThat(plan.canSkipPreview()).isFalse();
         assertThat(plan.count(TargetState.FREE)).isEqualTo(3);
+        assertThat(Differences.ofTransfer(plan).optionalRows()).isEqualTo(plan.lostBytesRows());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "V3, MOVE, /plain, /new, true",
+        "V3, COPY, /leased, /new, true",
+        "V3, COPY, /plain, /leased, false",
+        "V3, IMPORT, /plain, /new, true",
+        "V3, IMPORT, /leased, /new, false",
+        "V3, FROM_SNAPSHOT, /leased, /new, false",
+        "V2, COPY, /plain, /new, true",
+        "V2, COPY, /lost, /new, false"
+    })
+    void onlyOneNewKeyWithoutADoubtSkipsThePreview(
+            ApiVersion api, Kind kind, String source, String target, boolean skips) throws Exception {
+        keys.use(api);
+        keys.put("/plain", "1");
+        keys.put("/leased", "2", Duration.ofSeconds(600));
+        keys.put("/lost", "\uFFFD");
+
+        Plan plan = plan(Transfer.to(kind, TreePath.of(source), TreePath.of(target)));
+
+        assertThat(plan.canSkipPreview()).isEqualTo(skips);
+        assertThat(plan.withModifiedRows(plan.rows(TargetState.FREE)).canSkipPreview())
+                .isFalse();
+        assertThat(plan.mayEdit(plan.puts().getFirst())).isEqualTo(kind != Kind.MOVE);
+    }
+
+    @Test
+    void replaceWritesNoValueIfOneHasChanged() throws Exception {
+        List.of("/a", "/b").forEach(key -> keys.put(key, "old"));
+        Plan plan = replacing("/a", "/b");
+        keys.put("/b", "theirs");
+
+        assertThat(run(plan, OnExisting.OVERWRITE, _ -> false).failures())
+                .singleElement()
+                .returns(Key.of("/b"), TaskFailure::key);
+        assertThat(keys.value("/a")).contains("old");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void replaceKeepsTheRemainingTtl(ApiVersion api) throws Exception {
+        keys.use(api);
+        keys.put("/a", "old", Duration.ofSeconds(60));
+        Plan plan = replacing("/a");
+        kit.clock().advance(Duration.ofSeconds(10));
+
+        assertThat(run(plan, OnExisting.OVERWRITE, _ -> false).isAllDone()).isTrue();
+        assertThat(keys.value("/a")).contains("new");
+        assertThat(keys.node("/a").orElseThrow().ttl().orElseThrow().toSeconds())
+                .isBetween(48L, 50L);
+    }
+
+    private Plan replacing(String... names) throws Exception {
+        List<PlanItem<KeyEntry>> puts = new ArrayList<>();
+        for (String name : names) {
+            KeyEntry old = keys.get(Key.of(name)).orElseThrow();
+            puts.add(PlanItem.inPlace(old.withValue(Bytes.of("new"))).takenBy(old));
+        }
+        return Plan.replacing(puts, keys.revisions().isPresent(), kit.clock().instant(), new DiskLists());
     }
 
     @ParameterizedTest

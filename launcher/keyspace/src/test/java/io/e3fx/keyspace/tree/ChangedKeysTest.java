@@ -99,6 +99,14 @@ class ChangedKeysTest {
     }
 
     @Test
+    void findsUnnamedPutsAmongUnchangedKeys() throws Exception {
+        cluster.put("/jobs/other", "theirs");
+        IntStream.range(0, 30).forEach(i -> put("/jobs/" + i));
+
+        assertThat(find(false).created()).hasSize(30).doesNotContain(Key.of("/jobs/other"));
+    }
+
+    @Test
     void doesNotGuessWhichPutsWereItsOwn() {
         for (int i = 0; i < 30; i++) {
             put("/jobs/" + i);

@@ -27,7 +27,9 @@ final class Dialects {
             "\\$?\\{\\{(?!\\s*+\"[^\"\\n]*+\"\\s*+:)[^\\n]{1,500}?}}"
                     + "|[$#]\\{(?:[^{}\\n]|\\{[^{}\\n]{0,200}+}){1,200}+}|<%=[^\\n]{1,500}?%>|\\$[A-Za-z_]\\w*+|%\\(\\w++\\)[sd]|@[\\w.-]++@");
 
-    private static final String JSON_STRING = "(\"(?:[^\"\\\\\\n]++|\\\\.)*+\")";
+    /** An unclosed string matches too, or each of its escaped quotes would start another search. */
+    private static final String JSON_STRING = "(\"(?:[^\"\\\\\\n]++|\\\\.)*+\"?)";
+
     private static final Pattern COMMENT =
             Pattern.compile(JSON_STRING + "|(?://|#)[^\\n]*+|/\\*(?s:.*?)(?:\\*/|(\\z))");
     private static final Pattern TRAILING_COMMA = Pattern.compile(JSON_STRING + "|,(?=\\s*+[}\\]])");

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -103,6 +104,15 @@ class KeyFormatTest {
         String stored =
                 IntStream.range(0, 10_000).mapToObj(i -> "key" + i + ": 1\n").collect(Collectors.joining());
         assertThat(warning("a", stored, stored + "last: [")).isPresent();
+    }
+
+    @Test
+    @Timeout(value = 5, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void checksJsonWithALongUnclosedStringInLinearTime() {
+        String escapedJson = "\\\"name\\\": 1, ".repeat(20_000);
+
+        assertThat(warning("a.json", "", "{ // one\n  \"config\": \"{{ end }}" + escapedJson + "\n}"))
+                .isPresent();
     }
 
     @Test

@@ -22,10 +22,14 @@ final class Dialects {
                     + "|(?m:^[ \\t]*+\\{\\{(?!\\s*+\")[^\\n]{0,500}}}[ \\t]*+$)|\\{%[-+]?\\s*+(?:if|for|set|include|block|macro|raw)\\b"
                     + "|<%[-#]?\\s|%\\{~?\\s*+(?:if|for)\\s|<#(?:if|list)\\b");
 
-    /** A tag that stands for a value, in Go, Jinja, ERB, a shell, Python or Maven. A doubled brace of JSON is none. */
+    /**
+     * A tag that stands for a value or a part of a string, in Go, Jinja, Terraform, ERB, a shell, Python or Maven. A doubled
+     * brace of JSON is none.
+     */
     private static final Pattern PLACEHOLDER = Pattern.compile(
             "\\$?\\{\\{(?!\\s*+\"[^\"\\n]*+\"\\s*+:)[^\\n]{1,500}?}}"
-                    + "|[$#]\\{(?:[^{}\\n]|\\{[^{}\\n]{0,200}+}){1,200}+}|<%=[^\\n]{1,500}?%>|\\$[A-Za-z_]\\w*+|%\\(\\w++\\)[sd]|@[\\w.-]++@");
+                    + "|\\{%[^\\n]{1,500}?%}|%\\{[~ ][^{}\\n]{1,200}+}"
+                    + "|[$#]\\{(?:[^{}\\n]|\\{[^{}\\n]{0,200}+}){1,200}+}|<%[^\\n]{1,500}?%>|\\$[A-Za-z_]\\w*+|%\\(\\w++\\)[sd]|@[\\w.-]++@");
 
     /** An unclosed string matches too, or each of its escaped quotes would start another search. */
     private static final String JSON_STRING = "(\"(?:[^\"\\\\\\n]++|\\\\.)*+\"?)";

@@ -89,6 +89,17 @@ class KeyFormatTest {
         assertThat(warning(name, "", valid.replace(removed, ""))).isPresent();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            a.json | {"a": "{% if b == "c" %}x{% endif %}"}
+            a.yaml | a: '{% if b == 'c' %}x{% endif %}'
+            a.json | {"a": "<% if b == "c" %>x<% end %>"}
+            a.json | {"a": "%{ if b == "c" }x%{ endif }"}
+            """)
+    void quotesOfATagInsideAStringAreNoError(String name, String text) {
+        assertThat(warning(name, "", text)).isEmpty();
+    }
+
     @Test
     void selectedFormatComesFirst() {
         TreePath key = TreePath.of("/a.json");

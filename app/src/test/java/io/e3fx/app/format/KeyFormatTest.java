@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** In the tables, {@code ~} is a line break. */
 class KeyFormatTest {
@@ -108,6 +109,13 @@ class KeyFormatTest {
                 .isEmpty();
         assertThat(ValueWarning.of(key, Optional.of(Format.XML), stored, Bytes.of("<a>")))
                 .isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a: *", "a: *\nb: 1", "a: &\r\nb: 1", "a: |x\n", "a: \"\\x1\n\"", "%\n", "a: !<b\n"})
+    void yamlErrorHasNoControlCharacter(String text) {
+        FormatCheck.Invalid error = (FormatCheck.Invalid) Formats.check(Format.YAML, text);
+        assertThat(error.message()).doesNotContainPattern("\\p{Cc}");
     }
 
     @Test

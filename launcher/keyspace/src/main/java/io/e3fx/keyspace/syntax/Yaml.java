@@ -47,6 +47,9 @@ final class Yaml implements FormatRules {
 
     private static final Pattern NO_BREAK_SPACE = Pattern.compile("[^:#]*:\\u00a0");
 
+    /** A control character in the parser's message, which may be quoted and followed by its code. */
+    private static final Pattern CONTROL = Pattern.compile(" ?('?)(\\p{Cc})\\1(?: ?\\(\\d+\\))?");
+
     /** Large enough that the emitter never wraps a line. */
     private static final int WIDTH = Integer.MAX_VALUE / 2;
 
@@ -123,7 +126,7 @@ final class Yaml implements FormatRules {
 
     static FormatCheck.Invalid invalid(YamlEngineException error, Supplier<Reader> text) {
         if (error instanceof MarkedYamlEngineException failure) {
-            String problem = String.valueOf(failure.getProblem());
+            String problem = withoutControls(String.valueOf(failure.getProblem()));
             // The parser notices a missing colon or closing quote only several lines later. For these errors, report
             // where the unfinished token starts (the context mark).
             boolean isUnfinished = problem.contains("could not find expected") || problem.contains("end of stream");
@@ -138,6 +141,16 @@ final class Yaml implements FormatRules {
         return error instanceof ReaderException failure
                 ? locate(failure, text.get())
                 : new FormatCheck.Invalid(1, 1, String.valueOf(error.getMessage()));
+    }
+
+    /** The parser quotes the character that it has found, and represents the end of the text as NUL. */
+    private static String withoutControls(String problem) {
+        return CONTROL.matcher(problem).replaceAll(found -> switch (found.group(2)) {
+            case "\0" -> " <end of text>";
+            case "\n", "\r" -> " <line break>";
+            case "\t" -> " <tab>";
+            default -> " U+%04X".formatted(found.group(2).codePointAt(0));
+        });
     }
 
     /** Text from a web page may have a no-break space after a colon. The parser fails in that line or the next. */

@@ -1,11 +1,13 @@
 package io.e3fx.app.keys.editor;
 
 import io.e3fx.app.format.EncodedText;
+import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.keys.editor.EditState.Input;
 import io.e3fx.app.session.changes.ChangeIntent;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.ui.Background;
+import io.e3fx.app.ui.Latest;
 import io.e3fx.app.v2.ConflictText;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
@@ -20,8 +22,13 @@ import io.e3fx.client.tree.TreePath;
 import java.nio.charset.Charset;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Saves drafts by compare-and-swap on the mod revision that was read. A save runs to its end whether or not its key is
@@ -31,13 +38,19 @@ final class DraftSaver {
 
     private static final Duration MIN_TTL = Duration.ofSeconds(1);
 
+    /** Checking a megabyte of YAML takes about a second. */
+    private static final int MAX_SYNC_CHECK_BYTES = 64_000;
+
     private final EditorViewModel editor;
     private final KeyAccess access;
     private final Background background;
     private final InstantSource clock;
+    private final Map<TreePath, Latest> checks = new HashMap<>();
 
     /** One write of a save. {@code repeats} counts how often the save has merged again, with the consent of its review. */
     private record Attempt(TreePath key, Bytes sent, Charset charset, int repeats, Executor consent) {}
+
+    private record CheckedMerge(Bytes text, Optional<ValueWarning> warning) {}
 
     /** Runs {@code save} if the change may be written. */
     interface Review {
@@ -49,6 +62,33 @@ final class DraftSaver {
         this.access = access;
         this.background = background;
         this.clock = clock;
+    }
+
+    /**
+     * Validates the draft against the value that it replaces, and then calls {@link #save} with the result. A large value
+     * is validated in the background, and stays a draft if it is edited meanwhile.
+     */
+    void checkAndSave(
+            EditState.Editing editing,
+            KeyNode replaced,
+            DraftSyntax syntax,
+            Function<Optional<ValueWarning>, Input> input,
+            Review review) {
+        TreePath key = editing.base().path();
+        Bytes draft = editing.draft();
+        Latest check = Objects.requireNonNullElseGet(checks.remove(key), () -> new Latest(background));
+        check.cancel();
+        if (Math.max(draft.size(), replaced.valueBytes()) <= MAX_SYNC_CHECK_BYTES) {
+            save(editing, input.apply(syntax.warning(replaced, draft)), syntax.charset(), review);
+            return;
+        }
+        checks.put(key, check);
+        check.run(() -> syntax.warning(replaced, draft), warning -> {
+            checks.remove(key);
+            if (stateOf(key) instanceof EditState.Editing now && now.draft().equals(draft)) {
+                save(now, input.apply(warning), syntax.charset(), review);
+            }
+        });
     }
 
     /** Passes the input to the key's state. If that starts a save, has it reviewed and sends it. */
@@ -180,7 +220,10 @@ final class DraftSaver {
             return;
         }
         KeyNode theirs = editing.latest().orElseThrow();
-        background.run(() -> lost.mergedWith(editing.base(), theirs), merged -> {
+        DraftSyntax syntax = new DraftSyntax(attempt.charset(), editor.selectedFormat(key));
+        Supplier<Optional<CheckedMerge>> merge = () -> lost.mergedWith(editing.base(), theirs)
+                .map(text -> new CheckedMerge(text, syntax.warning(theirs, text)));
+        background.run(merge, merged -> {
             boolean isStillWanted = stateOf(key) instanceof EditState.Editing now
                     && now.base().equals(editing.base())
                     && lost.canRepeat(now);
@@ -188,10 +231,11 @@ final class DraftSaver {
                 reportIfHidden(key);
                 return;
             }
-            editor.handle(key, new Input.Merged(merged.get(), theirs));
+            Bytes text = merged.get().text();
+            editor.handle(key, new Input.Merged(text, theirs));
             send(
-                    new Attempt(key, merged.get(), attempt.charset(), attempt.repeats() + 1, attempt.consent()),
-                    new Input.Save(new DraftSyntax(attempt.charset(), editor.selectedFormat(key))));
+                    new Attempt(key, text, attempt.charset(), attempt.repeats() + 1, attempt.consent()),
+                    new Input.Save(merged.get().warning()));
         });
     }
 

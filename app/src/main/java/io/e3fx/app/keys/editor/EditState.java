@@ -231,14 +231,14 @@ public sealed interface EditState extends ShownEditor.State {
         /** The user edited the draft. */
         record Typed(Bytes draft) implements Input {}
 
-        /** The user asked to save the draft, which is validated as text in this charset. */
-        record Save(DraftSyntax syntax) implements Input {}
+        /** The user asked to save the draft, whose validation has given this warning. */
+        record Save(Optional<ValueWarning> warning) implements Input {}
 
         /** The user confirmed a save despite a warning. */
         record SaveAnyway() implements Input {}
 
         /** The user asked to recreate the removed key from the draft. */
-        record Recreate(DraftSyntax syntax) implements Input {}
+        record Recreate(Optional<ValueWarning> warning) implements Input {}
 
         /** The draft is being saved in one transaction with others, after a review that included its warning. */
         record SaveTogether() implements Input {}
@@ -263,7 +263,7 @@ public sealed interface EditState extends ShownEditor.State {
         record Revert() implements Input {}
 
         /** The user asked to save the draft over {@code seen}. A later version is still a conflict. */
-        record Overwrite(KeyNode seen, DraftSyntax syntax) implements Input {}
+        record Overwrite(KeyNode seen, Optional<ValueWarning> warning) implements Input {}
 
         /**
          * The user completed a merge.

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.editor;
 
+import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.keys.editor.EditState.Comparing;
 import io.e3fx.app.keys.editor.EditState.Editing;
 import io.e3fx.app.keys.editor.EditState.Gone;
@@ -67,19 +68,19 @@ final class EditTransitions {
             case Input.Begin _ -> begin(state);
             case Input.Hold hold -> hold(state, hold.reason());
             case Input.Typed typed -> typed(state, typed.draft());
-            case Input.Save(DraftSyntax syntax) -> save(state, syntax);
+            case Input.Save(Optional<ValueWarning> warning) -> save(state, warning);
             case Input.SaveAnyway _ -> saveAnyway(state);
             case Input.SaveTogether _ ->
                 state instanceof Editing editing
                         ? new Saving(editing.base(), editing.draft(), editing.theirs())
                         : state;
             case Input.Withdrawn _ -> state instanceof Saving saving ? notSaved(saving, NONE) : state;
-            case Input.Recreate(DraftSyntax syntax) -> recreate(state, syntax);
+            case Input.Recreate(Optional<ValueWarning> warning) -> recreate(state, warning);
             case Input.Written written -> state instanceof Saving saving ? written(saving, written) : state;
             case Input.ServerChanged changed -> serverChanged(state, changed.node());
             case Input.ServerRemoved removed -> serverRemoved(state, removed);
             case Input.Revert _ -> revert(state);
-            case Input.Overwrite(KeyNode seen, DraftSyntax syntax) -> overwrite(state, seen, syntax);
+            case Input.Overwrite(KeyNode seen, Optional<ValueWarning> warning) -> overwrite(state, seen, warning);
             case Input.Merged merged -> merged(state, merged);
         };
     }
@@ -234,20 +235,21 @@ final class EditTransitions {
         return note instanceof Note.Warned || note instanceof Note.LeaseGone ? NONE : note;
     }
 
-    private static EditState save(EditState state, DraftSyntax syntax) {
+    private static EditState save(EditState state, Optional<ValueWarning> warning) {
         if (state instanceof Editing editing
                 && editing.theirs() instanceof Theirs.Changed(KeyNode now)
                 && editing.isAlreadyStored()) {
             return new Viewing(now, ViewNote.UP_TO_DATE);
         }
         return state instanceof Editing editing && editing.canSave()
-                ? warned(editing, syntax).orElseGet(() -> new Saving(editing.base(), editing.draft(), editing.theirs()))
+                ? warned(editing, warning)
+                        .orElseGet(() -> new Saving(editing.base(), editing.draft(), editing.theirs()))
                 : state;
     }
 
-    private static EditState recreate(EditState state, DraftSyntax syntax) {
+    private static EditState recreate(EditState state, Optional<ValueWarning> warning) {
         return state instanceof Editing editing && editing.theirs() instanceof Theirs.Removed
-                ? warned(editing, syntax).orElseGet(() -> created(editing))
+                ? warned(editing, warning).orElseGet(() -> created(editing))
                 : state;
     }
 
@@ -283,10 +285,9 @@ final class EditTransitions {
     }
 
     /** Returns the state with a warning attached, if saving the draft needs one. */
-    private static Optional<EditState> warned(Editing editing, DraftSyntax syntax) {
-        return syntax.warning(editing.base(), editing.draft())
-                .map(warning ->
-                        new Editing(editing.base(), editing.draft(), editing.theirs(), new Note.Warned(warning)));
+    private static Optional<EditState> warned(Editing editing, Optional<ValueWarning> warning) {
+        return warning.map(
+                found -> new Editing(editing.base(), editing.draft(), editing.theirs(), new Note.Warned(found)));
     }
 
     private static EditState written(Saving saving, Input.Written written) {
@@ -408,9 +409,9 @@ final class EditTransitions {
         };
     }
 
-    private static EditState overwrite(EditState state, KeyNode seen, DraftSyntax syntax) {
+    private static EditState overwrite(EditState state, KeyNode seen, Optional<ValueWarning> warning) {
         return state instanceof Editing editing
-                ? save(merged(editing, new Input.Merged(editing.draft(), seen)), syntax)
+                ? save(merged(editing, new Input.Merged(editing.draft(), seen)), warning)
                 : state;
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.editor;
 
+import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.drafts.DraftLimits;
 import io.e3fx.app.keys.drafts.UnfinishedMerge;
@@ -417,7 +418,7 @@ public final class EditorViewModel implements ShownEditor {
     public void overwrite() {
         if (state.get() instanceof EditState.Editing editing
                 && editing.theirs() instanceof EditState.Theirs.Changed(KeyNode seen)) {
-            write(new Input.Overwrite(seen, shownSyntax()));
+            checkAndWrite(_ -> seen, warning -> new Input.Overwrite(seen, warning), listener::review);
         }
     }
 
@@ -465,35 +466,41 @@ public final class EditorViewModel implements ShownEditor {
 
     /** Saves the draft if the key has not changed since it was read. */
     public void save() {
-        write(new Input.Save(shownSyntax()));
+        checkAndWrite(EditState.Editing::base, Input.Save::new, listener::review);
     }
 
     /** Saves a merged text once the user has seen how it differs from the server's value. */
     void saveAfterReview() {
-        write(new Input.Save(shownSyntax()), listener::reviewMerged);
+        checkAndWrite(EditState.Editing::base, Input.Save::new, listener::reviewMerged);
     }
 
     /** Saves the draft despite a warning. */
     public void saveAnyway() {
-        write(new Input.SaveAnyway());
+        finishedDraft().ifPresent(editing -> saver.save(editing, new Input.SaveAnyway(), charset, listener::review));
     }
 
     /** Recreates a removed key from the draft. */
     public void recreate() {
-        write(new Input.Recreate(shownSyntax()));
+        checkAndWrite(EditState.Editing::base, Input.Recreate::new, listener::review);
     }
 
-    private void write(Input input) {
-        write(input, listener::review);
+    private void checkAndWrite(
+            Function<EditState.Editing, KeyNode> replaced,
+            Function<Optional<ValueWarning>, Input> input,
+            DraftSaver.Review review) {
+        finishedDraft()
+                .ifPresent(
+                        editing -> saver.checkAndSave(editing, replaced.apply(editing), shownSyntax(), input, review));
     }
 
-    /** Does nothing if a save is already in flight. */
-    private void write(Input input, DraftSaver.Review review) {
+    /** Returns empty if the text is no value, or a save is already in flight. */
+    private Optional<EditState.Editing> finishedDraft() {
         finishTyping();
         if (state.get() instanceof EditState.Editing editing
                 && !isInvalid(editing.base().path())) {
-            saver.save(editing, input, charset, review);
+            return Optional.of(editing);
         }
+        return Optional.empty();
     }
 
     /** Clears the errors of an outage that has ended, and repeats a failed read. It never repeats a save. */

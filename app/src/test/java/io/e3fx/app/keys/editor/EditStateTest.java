@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 
 class EditStateTest {
 
-    private static final DraftSyntax SYNTAX = new DraftSyntax(UTF_8, Optional.empty());
+    private static final Optional<ValueWarning> NO_WARNING = Optional.empty();
     private static final KeyRow BASE = key("/k", "old", 5);
     private static final KeyRow NEWER = key("/k", "theirs", 8);
     private static final Theirs SAME = new Theirs.Same();
@@ -49,7 +49,7 @@ class EditStateTest {
             .next(new Input.Selected(Optional.of(TreePath.of("/k"))))
             .next(new Input.Read(BASE));
     private final EditState typed = viewing.next(new Input.Begin()).next(new Input.Typed(Bytes.of("mine")));
-    private final EditState saving = typed.next(new Input.Save(SYNTAX));
+    private final EditState saving = typed.next(new Input.Save(NO_WARNING));
 
     @Test
     void hidesValueIfReadIsDeniedButNotIfClusterIsUnreachable() {
@@ -105,7 +105,7 @@ class EditStateTest {
     @Test
     void doesNotSaveUnchangedDraft() {
         EditState unchanged = viewing.next(new Input.Begin());
-        assertThat(unchanged.next(new Input.Save(SYNTAX))).isEqualTo(unchanged);
+        assertThat(unchanged.next(new Input.Save(NO_WARNING))).isEqualTo(unchanged);
     }
 
     @Test
@@ -146,7 +146,7 @@ class EditStateTest {
     @Test
     void overwriteSavesOnTheSeenRevision() {
         EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
-        assertThat(conflict.next(new Input.Overwrite(NEWER, SYNTAX)))
+        assertThat(conflict.next(new Input.Overwrite(NEWER, NO_WARNING)))
                 .isEqualTo(new EditState.Saving(NEWER, Bytes.of("mine"), SAME));
     }
 
@@ -197,7 +197,7 @@ class EditStateTest {
         EditState removed = typed.next(new Input.ServerRemoved(TreePath.of("/k"), 9, Removal.DELETED));
         assertThat(removed)
                 .isEqualTo(new Editing(BASE, Bytes.of("mine"), new Theirs.Removed(9, Removal.DELETED), NONE));
-        assertThat(removed.next(new Input.Save(SYNTAX))).isEqualTo(removed);
+        assertThat(removed.next(new Input.Save(NO_WARNING))).isEqualTo(removed);
         assertThat(removed.next(new Input.Revert()))
                 .isEqualTo(new EditState.Gone(TreePath.of("/k"), Removal.DELETED, 9));
     }
@@ -214,11 +214,11 @@ class EditStateTest {
     void warnsBeforeSavingReplacementCharacters() {
         EditState lossy = viewing.next(new Input.Begin()).next(new Input.Typed(Bytes.of("a\uFFFD\uFFFD")));
         assertThat(lossy.next(new Input.SaveAnyway())).isEqualTo(lossy);
-        EditState warned = lossy.next(new Input.Save(SYNTAX));
+        EditState warned = lossy.next(new Input.Save(warning(BASE, "a\uFFFD\uFFFD")));
         assertThat(warned)
                 .isEqualTo(new Editing(
                         BASE, Bytes.of("a\uFFFD\uFFFD"), SAME, new Note.Warned(new ValueWarning.LostBytes(2))));
-        assertThat(warned.next(new Input.Save(SYNTAX))).isEqualTo(warned);
+        assertThat(warned.next(new Input.Save(warning(BASE, "a\uFFFD\uFFFD")))).isEqualTo(warned);
         assertThat(warned.next(new Input.SaveAnyway()))
                 .isEqualTo(new EditState.Saving(BASE, Bytes.of("a\uFFFD\uFFFD"), SAME));
     }
@@ -229,13 +229,13 @@ class EditStateTest {
         EditState warned = new EditState.Viewing(json)
                 .next(new Input.Begin())
                 .next(new Input.Typed(Bytes.of("{\"a\": 1")))
-                .next(new Input.Save(SYNTAX));
+                .next(new Input.Save(warning(json, "{\"a\": 1")));
         assertThat(warned)
                 .isInstanceOfSatisfying(
                         Editing.class, editing -> assertThat(editing.note()).isInstanceOf(Note.Warned.class));
         assertThat(warned.next(new Input.SaveAnyway()))
                 .isEqualTo(new EditState.Saving(json, Bytes.of("{\"a\": 1"), SAME));
-        assertThat(warned.next(new Input.Typed(Bytes.of("{\"a\": 2}"))).next(new Input.Save(SYNTAX)))
+        assertThat(warned.next(new Input.Typed(Bytes.of("{\"a\": 2}"))).next(new Input.Save(NO_WARNING)))
                 .isEqualTo(new EditState.Saving(json, Bytes.of("{\"a\": 2}"), SAME));
     }
 
@@ -243,10 +243,10 @@ class EditStateTest {
     void typingClearsWarning() {
         EditState warned = viewing.next(new Input.Begin())
                 .next(new Input.Typed(Bytes.of("\uFFFD")))
-                .next(new Input.Save(SYNTAX));
+                .next(new Input.Save(warning(BASE, "\uFFFD")));
         assertThat(warned.next(new Input.Typed(Bytes.of("\uFFFD2"))))
                 .isEqualTo(new Editing(BASE, Bytes.of("\uFFFD2"), SAME, NONE));
-        assertThat(warned.next(new Input.Typed(Bytes.of("mine"))).next(new Input.Save(SYNTAX)))
+        assertThat(warned.next(new Input.Typed(Bytes.of("mine"))).next(new Input.Save(NO_WARNING)))
                 .isEqualTo(saving);
     }
 
@@ -255,7 +255,7 @@ class EditStateTest {
         EditState removed = viewing.next(new Input.Begin())
                 .next(new Input.Typed(Bytes.of("\uFFFD")))
                 .next(new Input.ServerRemoved(TreePath.of("/k"), 9, Removal.DELETED));
-        EditState warned = removed.next(new Input.Recreate(SYNTAX));
+        EditState warned = removed.next(new Input.Recreate(warning(BASE, "\uFFFD")));
         assertThat(warned)
                 .isEqualTo(new Editing(
                         BASE,
@@ -284,7 +284,7 @@ class EditStateTest {
         KeyRow renewed = key("/k", "old", 8);
         EditState rejected = saving.next(LEASED_CONFLICT).next(new Input.Read(renewed));
         assertThat(rejected).isEqualTo(new Editing(renewed, Bytes.of("mine"), SAME, new Note.Renewed()));
-        assertThat(rejected.next(new Input.Save(SYNTAX)))
+        assertThat(rejected.next(new Input.Save(NO_WARNING)))
                 .isEqualTo(new EditState.Saving(renewed, Bytes.of("mine"), SAME));
     }
 
@@ -300,7 +300,7 @@ class EditStateTest {
     void skipsSaveIfServerHasSameValue() {
         KeyRow same = key("/k", "mine", 8);
         EditState shown = new EditState.Viewing(same, ViewNote.UP_TO_DATE);
-        assertThat(typed.next(new Input.ServerChanged(same)).next(new Input.Save(SYNTAX)))
+        assertThat(typed.next(new Input.ServerChanged(same)).next(new Input.Save(NO_WARNING)))
                 .isEqualTo(shown);
         assertThat(saving.next(LEASED_CONFLICT).next(new Input.Read(same))).isEqualTo(shown);
     }
@@ -310,7 +310,8 @@ class EditStateTest {
         EditState conflict = saving.next(LEASED_CONFLICT).next(new Input.Read(NEWER));
         EditState merged = conflict.next(new Input.Merged(Bytes.of("both"), NEWER));
         assertThat(merged).isEqualTo(new Editing(NEWER, Bytes.of("both"), SAME, NONE));
-        assertThat(merged.next(new Input.Save(SYNTAX))).isEqualTo(new EditState.Saving(NEWER, Bytes.of("both"), SAME));
+        assertThat(merged.next(new Input.Save(NO_WARNING)))
+                .isEqualTo(new EditState.Saving(NEWER, Bytes.of("both"), SAME));
     }
 
     @Test
@@ -351,5 +352,9 @@ class EditStateTest {
 
     private static Input conflict(KeyRow current) {
         return new Input.Written(new WriteOutcome.Conflict(current.path().key(), Optional.of(current.stored())));
+    }
+
+    private static Optional<ValueWarning> warning(KeyRow base, String draft) {
+        return new DraftSyntax(UTF_8, Optional.empty()).warning(base, Bytes.of(draft));
     }
 }

@@ -320,6 +320,45 @@ class EditorViewModelTest {
     }
 
     @Test
+    void checksALargeDraftInTheBackground() {
+        String stored = "list:\n" + "- item\n".repeat(10_000);
+        keys.put("/k", stored);
+        Queue<Runnable> work = new ArrayDeque<>();
+        Runnable settle = () -> {
+            while (!work.isEmpty()) {
+                work.remove().run();
+            }
+        };
+        EditorViewModel queued = new EditorViewModel(
+                keys,
+                new Background(work::add, new FxMailbox(kit.clock(), Runnable::run)),
+                kit.clock(),
+                _ -> Optional.empty());
+        queued.select(Optional.of(TreePath.of("/k")));
+        settle.run();
+        queued.edit();
+        queued.type(Bytes.of(stored + "a: ["));
+
+        queued.save();
+        assertThat(((EditState.Editing) queued.stateProperty().get()).note()).isInstanceOf(EditState.Note.None.class);
+        settle.run();
+        assertThat(((EditState.Editing) queued.stateProperty().get()).note()).isInstanceOf(EditState.Note.Warned.class);
+
+        // A result does not count for what was typed meanwhile.
+        queued.type(Bytes.of(stored + "a: 1"));
+        queued.save();
+        queued.type(Bytes.of(stored + "a: 1\nb: ["));
+        settle.run();
+        assertThat(keys.value("/k")).contains(stored);
+
+        queued.type(Bytes.of(stored + "a: 2"));
+        queued.save();
+        queued.select(Optional.empty());
+        settle.run();
+        assertThat(keys.value("/k")).contains(stored + "a: 2");
+    }
+
+    @Test
     void v2SaveErrorReportsFirstMissingDirectory() {
         keys.use(ApiVersion.V2);
         draft("/d/k");

@@ -117,7 +117,29 @@ public final class TtlViewModel {
 
     /** Adds to the remaining TTL; does nothing to a permanent key. */
     public void extend(Duration more, Notice notice) {
-        expiration.ifPresent(end -> set(TtlRequests.extended(end, more, clock.instant()), notice));
+        shown.filter(KeyNode::expires).ifPresent(node -> {
+            if (node.lease() == 0) {
+                extendV2(node, more, notice);
+            } else {
+                expiration.ifPresent(end -> change(node, TtlRequests.extended(end, more, clock.instant()), notice));
+            }
+        });
+    }
+
+    /** Reads what is left, because a v2 expiration is a time on the server's clock, which may differ from this computer's. */
+    private void extendV2(KeyNode node, Duration more, Notice notice) {
+        if (state.get() instanceof State.Waiting) {
+            return;
+        }
+        TreePath path = node.path();
+        state.set(new State.Waiting());
+        var _ = background.request(
+                () -> access.getAt(path).flatMap(KeyNode::remainingTtl),
+                left -> {
+                    finish(path, new State.Idle());
+                    left.ifPresentOrElse(ttl -> change(node, ttl.plus(more), notice), reload);
+                },
+                failure -> finish(path, new State.Failed(new WriteOutcome.Rejected(failure), Optional.empty())));
     }
 
     public void remove() {
@@ -134,7 +156,7 @@ public final class TtlViewModel {
         if (notice == Notice.QUIET) {
             send(node, TtlRequests.refresh(node.stored(), ttl));
         } else if (TtlRequests.sendsLostBytes(node)) {
-            state.set(new State.LostBytes());
+            finish(node.path(), new State.LostBytes());
         } else {
             send(node, TtlRequests.set(node.stored(), ttl));
         }
@@ -145,10 +167,10 @@ public final class TtlViewModel {
     }
 
     private void sendConfirmed(TreePath path, Write write) {
-        if (state.get() instanceof State.Waiting) {
-            return;
-        }
         if (isShown(path)) {
+            if (state.get() instanceof State.Waiting) {
+                return;
+            }
             state.set(new State.Waiting());
         }
         ChangeKind kind = write.ttl() instanceof Ttl.NoExpiry ? ChangeKind.REMOVE_TTL : ChangeKind.SET_TTL;

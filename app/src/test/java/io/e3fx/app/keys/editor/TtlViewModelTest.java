@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TtlViewModelTest {
 
@@ -70,6 +71,38 @@ class TtlViewModelTest {
         model.extend(Duration.ofSeconds(30), Notice.QUIET);
         assertThat(last())
                 .isEqualTo(new Write.SetTtl(Key.of("/k"), new Ttl.Seconds(70), Guard.modRevision(node.modRevision())));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-300, 300})
+    void extendsV2TtlIfTheClocksDiffer(int skewSeconds) {
+        keys.use(ApiVersion.V2);
+        TtlViewModel skewed = new TtlViewModel(
+                keys,
+                new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+                () -> kit.clock().instant().plusSeconds(skewSeconds),
+                () -> {},
+                (_, _, change) -> change.run());
+        skewed.show(show("/k", new Ttl.Seconds(100)));
+        kit.clock().advance(Duration.ofSeconds(40));
+
+        skewed.extend(Duration.ofSeconds(10), Notice.QUIET);
+
+        assertThat(last().ttl()).isEqualTo(new Ttl.Seconds(70));
+    }
+
+    @Test
+    void doesNotExtendV2DirectoryThatHasBecomePermanent() {
+        keys.use(ApiVersion.V2);
+        keys.mkdir("/d");
+        keys.write(new DirectoryWrite.Update(Key.of("/d"), new Ttl.Seconds(60)));
+        model.show(keys.node("/d").orElseThrow());
+        keys.write(new DirectoryWrite.Update(Key.of("/d"), Ttl.NONE));
+
+        model.extend(Duration.ofSeconds(10), Notice.NOTIFY);
+
+        assertThat(keys.node("/d").orElseThrow().expires()).isFalse();
+        assertThat(reads).hasValue(1);
     }
 
     @Test

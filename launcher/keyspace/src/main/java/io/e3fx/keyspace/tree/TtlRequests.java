@@ -44,7 +44,7 @@ public final class TtlRequests {
         return withTtl(node, Ttl.NONE);
     }
 
-    /** Returns the remaining TTL plus {@code more}. The result is at least one second. */
+    /** Returns a lease's remaining TTL plus {@code more}. The result is at least one second. */
     public static Duration extended(Instant expiration, Duration more, Instant now) {
         Duration whole =
                 expiration.isAfter(now) ? Duration.between(now, expiration).plus(more) : more;

@@ -185,13 +185,17 @@ public final class TtlRun implements Job {
     private Write request(Stored node, int position) {
         return switch (change) {
             case Change.To(Duration ttl) -> ttlWrite(node, position / MAX_KEYS_PER_LEASE, ttl);
-            case Change.Extend(Duration more) ->
-                ttlWrite(
-                        node,
-                        node.lease(),
-                        TtlRequests.extended(node.expiration().orElseThrow(), more, clock.instant()));
+            case Change.Extend(Duration more) -> ttlWrite(node, node.lease(), extended(node, more));
             case Change.Remove _ -> TtlRequests.remove(node);
         };
+    }
+
+    private Duration extended(Stored node, Duration more) {
+        if (node.lease() == 0) {
+            // A v2 expiration is a time on the server's clock, which may differ from this computer's.
+            return node.remainingTtl().orElseThrow().plus(more);
+        }
+        return TtlRequests.extended(node.expiration().orElseThrow(), more, clock.instant());
     }
 
     private Write ttlWrite(Stored node, long group, Duration ttl) {

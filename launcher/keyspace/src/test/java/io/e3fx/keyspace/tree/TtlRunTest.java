@@ -8,6 +8,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.Guard;
 import io.e3fx.client.kv.Ttl;
 import io.e3fx.client.kv.Write;
+import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
@@ -22,11 +23,16 @@ import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadFactory;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TtlRunTest {
 
@@ -68,6 +74,24 @@ class TtlRunTest {
                 .extracting(write -> ((Write.Put) write).ttl())
                 .containsExactly(Ttl.of(HOUR.plusMinutes(10)));
         assertThat(report.failures()).containsExactly(new TaskFailure.Permanent(Key.of("/b")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-2, 2})
+    void extendsV2TtlIfTheClocksDiffer(int skewHours) {
+        keys.put("/a", "1", HOUR);
+        TtlRun run = new TtlRun(
+                keys,
+                List.of(TreePath.of("/a")),
+                ShownRevisions.NONE,
+                new Change.Extend(HOUR),
+                Notice.NOTIFY,
+                OperationLimits.defaults(),
+                new Skewed(kit.clock(), Duration.ofHours(skewHours)));
+
+        kit.clock().call(() -> run.run(new Quiet()));
+
+        assertThat(keys.takeWrites()).extracting(Write::ttl).containsExactly(Ttl.of(Duration.ofHours(2)));
     }
 
     @ParameterizedTest
@@ -141,6 +165,28 @@ class TtlRunTest {
                                 OperationLimits.defaults(),
                                 kit.clock())
                         .run(new Quiet()));
+    }
+
+    private record Skewed(Scheduler server, Duration skew) implements Scheduler {
+        @Override
+        public Instant instant() {
+            return server.instant().plus(skew);
+        }
+
+        @Override
+        public long nanoTime() {
+            return server.nanoTime();
+        }
+
+        @Override
+        public ThreadFactory threads(String name) {
+            return server.threads(name);
+        }
+
+        @Override
+        public <T> Optional<T> await(Duration timeout, TimedWait<T> wait) throws InterruptedException {
+            return server.await(timeout, wait);
+        }
     }
 
     private static final class Quiet implements Job.Monitor {

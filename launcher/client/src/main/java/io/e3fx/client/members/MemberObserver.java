@@ -200,12 +200,26 @@ public final class MemberObserver {
             clusterId = list.clusterId();
         } catch (EtcdException failure) {
             listFailure = Optional.of(failure);
-            if (failure.needsLogin() || FailureRank.of(failure) == FailureRank.CERTIFICATE) {
+            if (failure.needsLogin() || isMostlyAboutCertificates(failure)) {
                 // The state of the members is unknown, so clear the list instead of showing them as down.
                 knownMembers = List.of();
             }
         }
         return listFailure;
+    }
+
+    /** If most members have failed for another reason, the certificate is not why the cluster is unavailable. */
+    private static boolean isMostlyAboutCertificates(EtcdException failure) {
+        if (FailureRank.of(failure) != FailureRank.CERTIFICATE) {
+            return false;
+        }
+        if (!(failure instanceof UnavailableException unavailable)) {
+            return true;
+        }
+        long count = unavailable.attempts().stream()
+                .filter(attempt -> FailureRank.of(attempt) == FailureRank.CERTIFICATE)
+                .count();
+        return 2 * count > unavailable.attempts().size();
     }
 
     private Optional<Response> probe(MemberPoller poller, Endpoint address) throws InterruptedException {

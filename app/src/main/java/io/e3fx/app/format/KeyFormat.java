@@ -48,7 +48,8 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
         });
     }
 
-    private Optional<Format> ofExtension() {
+    /** Returns the format that the name implies. */
+    public Optional<Format> ofExtension() {
         int dot = name.lastIndexOf('.');
         return switch (dot < 0 ? "" : name.substring(dot + 1).toLowerCase(Locale.ROOT)) {
             case "json" -> Optional.of(Format.JSON);

@@ -195,12 +195,15 @@ final class ValueTransitions {
     }
 
     private static Step relabelled(ValueState before, Value value) {
-        boolean keepsFormat = value.stored().equals(before.value().stored())
-                && value.name().equals(before.value().name());
+        boolean keepsStored = value.stored().equals(before.value().stored());
+        boolean keepsFormat = keepsStored && value.name().equals(before.value().name());
         if (keepsFormat || !before.display().isText()) {
             return objectChanged(before.with(value));
         }
-        // A format that came from the previous name was not typed.
+        if (keepsStored && before.keyFormat().ofExtension().isEmpty()) {
+            return new Step(before.with(value), ANALYSE);
+        }
+        // A format that came from the previous name or stored value was not typed.
         return new Step(before.with(value).with(before.facts(), Optional.empty()), ANALYSE);
     }
 

@@ -59,6 +59,29 @@ class ValueViewModelTest {
     }
 
     @Test
+    void newNameKeepsTheTypedFormatButNotThatOfAnExtension() {
+        model.show(TreePath.ROOT, Bytes.EMPTY, 0);
+        model.setEditable(true);
+        model.buffer().replace(0, 0, "a: 1\nb: 2");
+        settle();
+        model.buffer().replace(3, 3, "[");
+        settle();
+        assertThat(state().warning()).isPresent();
+
+        model.setName("/app");
+        settle();
+        assertThat(state().warning()).isPresent();
+
+        model.setName("/app.json");
+        model.buffer().replace(0, shown().length(), "[one");
+        settle();
+        assertThat(state().warning()).isPresent();
+        model.setName("/app.jsonnet");
+        settle();
+        assertThat(state().warning()).isEmpty();
+    }
+
+    @Test
     void smallValueNeedsNoSecondFrame() {
         model.show(TreePath.of("/a"), Bytes.of("a: 1\nb: 2"), 0);
 

@@ -3,11 +3,13 @@ package io.e3fx.app.keys.tree;
 import io.e3fx.app.session.EventOrder;
 import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -29,7 +31,7 @@ public final class EmptiedDirectories<T> {
     /** The pause between two checks. */
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
-    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration MIN_RETRY_INTERVAL = Duration.ofSeconds(2);
 
     /**
      * The result of a check.
@@ -115,6 +117,7 @@ public final class EmptiedDirectories<T> {
         directories.forEach(directory -> minKeys.put(directory, 0L));
         EventOrder<T>.Read read =
                 order.begin(directories.stream().reduce(TreePath::commonPath).orElseThrow());
+        long startNanos = background.scheduler().nanoTime();
         background.poll(
                 () -> count(keys, directories),
                 read::end,
@@ -132,8 +135,11 @@ public final class EmptiedDirectories<T> {
                     if (!failure.is(EtcdException.Reason.PERMISSION_DENIED)) {
                         doubtful.addAll(directories);
                     }
+                    Duration pause = Collections.max(List.of(
+                            MIN_RETRY_INTERVAL,
+                            KeyCount.retryInterval(background.scheduler().since(startNanos))));
                     // The owner's next tick repeats the check, so that a closed tab does not.
-                    background.mailbox().postAfter(RETRY_INTERVAL, () -> isBusy = false);
+                    background.mailbox().postAfter(pause, () -> isBusy = false);
                 });
     }
 

@@ -2,17 +2,22 @@ package io.e3fx.app.keys.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.session.EventOrder;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +50,30 @@ class EmptiedDirectoriesTest {
         assertThat(keys.traffic().takeRequests())
                 .filteredOn(SentRequest::isRead)
                 .hasSizeLessThanOrEqualTo(3);
+    }
+
+    @Test
+    void waitsTenTimesAsLongAsAFailedCountTook() {
+        Queue<Runnable> counts = new ArrayDeque<>();
+        EmptiedDirectories<Event> emptied = new EmptiedDirectories<>(
+                () -> keys,
+                new Background(counts::add, new FxMailbox(kit.clock(), Runnable::run)),
+                new EventOrder<>(0, event -> event),
+                _ -> true,
+                (_, _) -> {});
+        emptied.doubt(TreePath.of("/queue"));
+        emptied.check();
+        keys.member().kill();
+        kit.clock().advance(Duration.ofSeconds(10));
+        kit.clock().call(Executors.callable(counts.remove()));
+
+        kit.clock().advance(Duration.ofSeconds(99));
+        emptied.check();
+        assertThat(counts).isEmpty();
+
+        kit.clock().advance(Duration.ofSeconds(200));
+        emptied.check();
+        assertThat(counts).hasSize(1);
     }
 
     @Test

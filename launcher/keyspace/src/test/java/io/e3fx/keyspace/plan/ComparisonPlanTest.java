@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ComparisonPlanTest {
 
@@ -300,10 +301,11 @@ class ComparisonPlanTest {
         assertThat(found.planOfAll().deletes()).isEmpty();
     }
 
-    @Test
-    void listWithABlockedKeyIsNotWritten() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"/app/users/1/name", "/app/users/2/name"})
+    void listWithABlockedKeyIsNotWritten(String other) throws Exception {
         here.use(ApiVersion.V2);
-        List.of("/app/users/0", "/app/users/1/name", "/app/users/2/name").forEach(key -> here.put(key, "old"));
+        List.of("/app/users/0", other).forEach(key -> here.put(key, "old"));
 
         Differences found = ofFile("a.yaml", "{a: 1, users: [{name: a}, {name: b}]}", "/app", Scope.SOURCE_ONLY);
         Plan plan = found.planWithout(new BitSet());
@@ -339,6 +341,9 @@ class ComparisonPlanTest {
                 found.withEdits(List.of(new ValueEdit(0, found.plan().puts().getFirst(), Bytes.of("2"))));
 
         assertThat(keys(edited, edited.optionalRows())).containsExactly("/a/edited", "/a/released", "/a/taken");
+        assertThat(edited.planWithout(new BitSet()).puts())
+                .map(put -> put.source().value().orElseThrow().text())
+                .containsExactly("2", "1", "1", "1");
         assertThat(found.plan().puts())
                 .filteredOn(put -> !found.plan().mayEdit(put))
                 .map(put -> put.target().toString())

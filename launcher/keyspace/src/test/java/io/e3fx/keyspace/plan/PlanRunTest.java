@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.ClientException;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.Guard;
@@ -18,6 +20,10 @@ import io.e3fx.keyspace.destination.PlanItem;
 import io.e3fx.keyspace.destination.PlanItem.TargetState;
 import io.e3fx.keyspace.destination.Targets;
 import io.e3fx.keyspace.disk.DiskLists;
+import io.e3fx.keyspace.formats.FileFormat;
+import io.e3fx.keyspace.formats.ImportSource;
+import io.e3fx.keyspace.formats.KeyNaming;
+import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.plan.Plan.Kind;
 import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.KeyTally;
@@ -45,6 +51,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlanRunTest {
 
@@ -330,6 +337,41 @@ class PlanRunTest {
         assertThat(keys.value("/a")).contains("new");
         assertThat(keys.node("/a").orElseThrow().ttl().orElseThrow().toSeconds())
                 .isBetween(48L, 50L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void listIsNotWrittenIfItsCheckIsCancelled(boolean interrupts) throws Exception {
+        List.of("/l/0", "/l/1").forEach(key -> keys.put(key, "old"));
+        Plan plan = new TreePlanner(keys, limits, kit.clock())
+                .compareFile(
+                        new ImportSource.Text("l: [new]", FileFormat.YAML),
+                        ReadOptions.DEFAULT,
+                        new KeyNaming(false, '/'),
+                        "/",
+                        Kind.FROM_FILE,
+                        TreePlanner.Scope.SOURCE_ONLY)
+                .planOfAll();
+        PlanRun run = new PlanRun(TreePlanner.destination(keys), plan, limits, kit.clock());
+
+        TaskReport report = kit.clock().call(() -> {
+            if (interrupts) {
+                Thread.currentThread().interrupt();
+            }
+            TaskReport result = run.run(new Watcher(_ -> !interrupts));
+            var _ = Thread.interrupted();
+            return result;
+        });
+
+        assertThat(report.end()).isNotEqualTo(TaskReport.End.COMPLETE);
+        assertThat(keys.value("/l/0")).contains("old");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NOT_FOUND, /a, true", "NOT_FOUND, /a\uFFFD, false", "NO_SPACE, /a, false"})
+    void onlyNotFoundForAnIntactNameProvesThatAKeyIsMissing(
+            EtcdException.Reason reason, String name, boolean isMissing) {
+        assertThat(Planner.isMissing(new ClientException(reason, name))).isEqualTo(isMissing);
     }
 
     private Plan replacing(String... names) throws Exception {

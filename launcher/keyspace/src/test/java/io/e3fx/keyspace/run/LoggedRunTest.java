@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.Mutation;
+import io.e3fx.client.kv.Ttl;
+import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
@@ -27,6 +30,7 @@ import io.e3fx.keyspace.tree.Transfer;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TtlRun;
 import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.JournalHolder;
 import io.e3fx.keyspace.undo.JournalLimits;
 import io.e3fx.keyspace.undo.JournaledKeys;
@@ -167,6 +171,9 @@ class LoggedRunTest {
 
         assertThat(report.end()).isEqualTo(TaskReport.End.STOPPED);
         assertThat(report.applied()).isEqualTo(KeyTally.of(Effect.MOVE, 64));
+        assertThat(entry().keyCount(Direction.UNDO)).isEqualTo(128);
+        assertThat(entry().firstKeys(Direction.UNDO)).contains(Key.of("/a/0"));
+        assertThat(entry().firstKeys(Direction.REDO)).isEmpty();
         assertThat(undo().applied()).isEqualTo(report.applied());
         assertThat(keys.paths()).hasSize(201).allMatch(path -> path.startsWith("/a"));
     }
@@ -200,6 +207,7 @@ class LoggedRunTest {
 
         assertThat(report.left()).isEqualTo(new LeftKeys(201, 0, 0));
         assertThat(report.hasFailed()).isFalse();
+        assertThat(journal.journal().entries()).isEmpty();
     }
 
     @Test
@@ -399,6 +407,18 @@ class LoggedRunTest {
     }
 
     @Test
+    void releasedRunCanBeRecoveredByAnotherTab() throws Exception {
+        interruptMove();
+        LogStore shared = store("");
+        restart(shared);
+
+        journaled().release(entry());
+        restart(shared);
+
+        assertThat(journal.journal().entries()).hasSize(1);
+    }
+
+    @Test
     void cancelledRunIsNotContinuedAfterARestore() throws Exception {
         onProgress = done -> isCancelled = done > 0;
         run(move());
@@ -493,6 +513,146 @@ class LoggedRunTest {
         assertThat(entry().change()).isEqualTo(change);
     }
 
+    @Test
+    void editIsUndoneAfterTheUndoOfALaterTask() {
+        save("/a/7", "edited");
+        run(delete());
+        undo();
+
+        assertThat(take(journal.journal().nextUndo(), Direction.UNDO).isAllDone())
+                .isTrue();
+        assertThat(keys.value("/a/7")).contains("secret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void editIsNotUndoneAfterALaterWriteOfTheSameValue(boolean isOwn) {
+        save("/a/7", "edited");
+        Optional<JournalEntry> edit = journal.journal().nextUndo();
+        if (isOwn) {
+            save("/a/7", "edited");
+        } else {
+            keys.put("/a/7", "edited");
+        }
+
+        assertThat(take(edit, Direction.UNDO).doneCount()).isZero();
+        assertThat(keys.value("/a/7")).contains("edited");
+    }
+
+    @Test
+    void tasksAreRedoneInOrderUntilANewTaskWrites() throws Exception {
+        run(move());
+        long move = entry().number();
+        changeTtl(new TtlRun.Change.To(Duration.ofHours(1)), Stream.of("/b/0"));
+        assertThat(nextRedo()).isEmpty();
+        undo();
+        take(journal.journal().nextUndo(), Direction.UNDO);
+        assertThat(nextRedo()).contains(move);
+
+        take(journal.journal().nextRedo(), Direction.REDO);
+        assertThat(nextRedo()).contains(entry().number());
+
+        changeTtl(new TtlRun.Change.To(Duration.ofHours(1)), Stream.of("/b/1"));
+        assertThat(nextRedo()).isEmpty();
+    }
+
+    @Test
+    void redoIsOfferedAgainIfItWasCancelledButNotIfItWasRejected() throws Exception {
+        run(move());
+        undo();
+        keys.put("/a/99", "theirs");
+        onProgress = done -> isCancelled = done > 0;
+        take(journal.journal().nextRedo(), Direction.REDO);
+        onProgress = _ -> {};
+        isCancelled = false;
+
+        assertThat(take(journal.journal().nextRedo(), Direction.REDO).failures())
+                .hasSize(1);
+        assertThat(nextRedo()).isEmpty();
+    }
+
+    @Test
+    void evictionDeletesTheFileOfAFinishedRunButKeepsAnUnfinishedRun() throws Exception {
+        JournalLimits one = new JournalLimits(1, 1000, JournalLimits.defaults().captureBounds());
+        journal = new JournalHolder(one, () -> new FillingDisk(store("").create()), () -> {});
+        changeTtl(new TtlRun.Change.To(Duration.ofHours(1)), Stream.of("/a/0"));
+        save("/k", "1");
+        assertThat(folder).isEmptyDirectory();
+
+        interruptMove();
+        save("/k", "2");
+
+        assertThat(entry().summary().isUnfinished()).isTrue();
+    }
+
+    @Test
+    void fewSmallEditsDoNotEvictALargeRun() {
+        JournalLimits small =
+                new JournalLimits(10, 100, JournalLimits.defaults().captureBounds());
+        journal = new JournalHolder(small, store(""), () -> {});
+        run(delete());
+
+        save("/k", "x".repeat(78));
+        assertThat(journal.journal().logged()).hasSize(1);
+        save("/l", "");
+        assertThat(journal.journal().logged()).isEmpty();
+        save("/m", "");
+        assertThat(journal.journal().entries()).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void runThatIsCancelledWithItsTabCanBeContinuedInTheNext(boolean isHandedOver) throws Exception {
+        Runnable closeTab = isHandedOver ? journal::handOver : journal::abandon;
+        onProgress = done -> {
+            if (done > 0 && !isCancelled) {
+                closeTab.run();
+                isCancelled = true;
+            }
+        };
+        run(move());
+
+        restart("");
+
+        assertThat(entry().isBusy()).as("until it is settled").isTrue();
+        assertThat(journaled().settle(entry(), false)).isEqualTo(Evidence.CONFIRMED);
+        assertThat(entry().isBusy()).isFalse();
+        assertThat(entry().summary().canContinue()).isTrue();
+    }
+
+    @Test
+    void nextTabTakesOverFinishedRunsAndRecoversUnfinishedOnes() throws Exception {
+        LogStore shared = store("");
+        JournalHolder earlier =
+                new JournalHolder(JournalLimits.defaults(), () -> new FillingDisk(shared.create()), () -> {});
+        journal = earlier;
+        changeTtl(new TtlRun.Change.To(Duration.ofHours(1)), Stream.of("/a/99"));
+        interruptMove();
+
+        earlier.handOver().run();
+        journal = new JournalHolder(JournalLimits.defaults(), shared, () -> {});
+        journal.follow(earlier);
+        journal.recover(_ -> false, (_, failure) -> unreadable.add(failure.getMessage()));
+        journal.takeOver(earlier);
+        earlier.close();
+
+        assertThat(journal.journal().entries()).extracting(JournalEntry::number).containsExactly(1L, 3L);
+        assertThat(entry().summary().isUnfinished()).isTrue();
+        assertThat(folder.toFile().list()).hasSize(2);
+    }
+
+    private void save(String key, String value) {
+        journaled().write(Write.put(Key.of(key), Bytes.of(value), Ttl.NONE));
+    }
+
+    private Optional<Long> nextRedo() {
+        return journal.journal().nextRedo().map(JournalEntry::number);
+    }
+
+    private TaskReport take(Optional<JournalEntry> entry, Direction direction) {
+        return run(new UndoRun(journaled(), entry.orElseThrow(), direction));
+    }
+
     /** Fills the disk after the first transaction, whose outcome therefore does not reach the file. */
     private TaskReport interruptMove() throws Exception {
         onProgress = done -> isDiskFull = isDiskFull || done > 0;
@@ -500,7 +660,11 @@ class LoggedRunTest {
     }
 
     private void restart(String addresses) {
-        journal = new JournalHolder(JournalLimits.defaults(), store(addresses), () -> {});
+        restart(store(addresses));
+    }
+
+    private void restart(LogStore store) {
+        journal = new JournalHolder(JournalLimits.defaults(), store, () -> {});
         journal.recover(_ -> false, (_, failure) -> unreadable.add(failure.getMessage()));
     }
 

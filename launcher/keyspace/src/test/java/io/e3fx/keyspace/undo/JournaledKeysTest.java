@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.ClientException;
@@ -44,6 +45,9 @@ import io.e3fx.keyspace.tree.DeleteCounter;
 import io.e3fx.keyspace.tree.DeletePreview;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.undo.Journal.Direction;
+import io.e3fx.messages.DeleteRangeRequest;
+import io.e3fx.messages.PutRequest;
+import io.e3fx.messages.RequestOp;
 import io.e3fx.messages.TxnRequest;
 import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
@@ -59,6 +63,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests what the journal records, and that undo and redo do not overwrite concurrent changes. */
@@ -132,12 +137,9 @@ class JournaledKeysTest {
         cluster.use(ApiVersion.V2);
         Request delete = Request.ofKey(Method.DELETE, "/k");
         send(delete, 404, "{\"errorCode\":100,\"message\":\"Key not found\"}");
+        sendFailing(delete, EtcdException.Reason.UNREACHABLE);
         assertThat(journalHolder.journal().entries()).isEmpty();
-        EtcdException lost = new ClientException(EtcdException.Reason.OUTCOME_UNKNOWN, "cut");
-        assertThatThrownBy(() -> keys.run((ApiRequest.V2Write) ApiRequest.of(delete), () -> {
-                    throw lost;
-                }))
-                .isSameAs(lost);
+        sendFailing(delete, EtcdException.Reason.OUTCOME_UNKNOWN);
         assertThat(journalHolder.journal().entries())
                 .singleElement()
                 .satisfies(entry ->
@@ -157,10 +159,71 @@ class JournaledKeysTest {
         assertThat(cluster.paths()).isEmpty();
     }
 
+    @Test
+    void cannotUndoRawRequestThatReplacedAKeyWithADirectory() throws Exception {
+        cluster.use(ApiVersion.V2);
+        cluster.put("/k", "1");
+        Request put = Request.ofKey(Method.PUT, "/k").form("dir", "true");
+        send(put, 200, cluster.cluster().http("PUT", "/v2/keys/k", "dir=true"));
+        assertThat(undo().failures())
+                .containsExactly(new TaskFailure.Impossible(Key.of("/k"), UndoRejection.OTHER_KIND));
+    }
+
+    private void sendFailing(Request request, EtcdException.Reason reason) {
+        EtcdException failure = new ClientException(reason, "cut");
+        assertThatThrownBy(() -> keys.run((ApiRequest.V2Write) ApiRequest.of(request), () -> {
+                    throw failure;
+                }))
+                .isSameAs(failure);
+    }
+
     private void send(Request request, int status, String body) throws Exception {
         keys.run(
                 (ApiRequest.V2Write) ApiRequest.of(request),
                 () -> new RawReply(Endpoint.parse("http://127.0.0.1:1"), status, body));
+    }
+
+    /** A request that has a put may be a move. A transaction has room for 128 changes. */
+    @ParameterizedTest
+    @CsvSource({"2, true, 0", "127, true, 0", "128, true, 127", "2, false, 1"})
+    void undoOfRawRequestIsAtomicIfItMayHaveMovedAValue(int deletedCount, boolean hasPut, int restoredCount)
+            throws Exception {
+        cluster.putMany(deletedCount, i -> "/a/" + i, "1");
+        TxnRequest.Builder txn = TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestDeleteRange(DeleteRangeRequest.newBuilder()
+                                .setKey(ByteString.copyFromUtf8("/a/"))
+                                .setRangeEnd(ByteString.copyFromUtf8("/a0"))));
+        if (hasPut) {
+            txn.addSuccess(RequestOp.newBuilder()
+                    .setRequestPut(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("/b"))));
+        }
+        V3Calls calls = ((V3Client) cluster.cluster().otherClient(ApiVersion.V3)).calls();
+        new JournaledKeys(cluster, journalHolder, JournalLimits.defaults(), clock, _ -> {}, own)
+                .forChange(ChangeId.random())
+                .run(new GatewayCall(V3Method.TXN, txn.build()), () -> calls.call(V3Method.TXN, txn.build()));
+        cluster.put("/a/0", "theirs");
+
+        assertThat(undo().failures()).extracting(TaskFailure::key).containsExactly(Key.of("/a/0"));
+
+        assertThat(cluster.paths()).filteredOn(path -> path.startsWith("/a/")).hasSize(restoredCount + 1);
+        assertThat(cluster.value("/b").isPresent()).isEqualTo(restoredCount == 0);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void undoesAndRedoesScriptThatWritesAKeyRepeatedly(ApiVersion api) {
+        cluster.use(api);
+        cluster.put("/k", "0");
+        KeyAccess script = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.REQUEST, "/k"));
+        for (String value : List.of("1", "2", "3")) {
+            script.save(Key.of("/k"), Bytes.of(value), Ttl.NONE, index("/k"));
+        }
+
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(cluster.value("/k")).contains("0");
+        assertThat(redo().isAllDone()).isTrue();
+        assertThat(cluster.value("/k")).contains("3");
     }
 
     @Test
@@ -177,6 +240,22 @@ class JournaledKeysTest {
         assertThat(own.activity(Key.of("/other"), saved)).as("another key").isEmpty();
         long theirs = cluster.put("/d/k", "3").node().modRevision();
         assertThat(own.activity(Key.of("/d/k"), theirs)).as("someone else's").isEmpty();
+    }
+
+    @Test
+    void nextSessionKnowsOwnWritesAndOnlyTheLeasesThatTheyGranted() {
+        long theirs = cluster.cluster().grantLease(Duration.ofHours(1));
+        keys.create(Key.of("/theirs"), Bytes.of("1"), new Ttl.OnLease(theirs));
+        keys.create(Key.of("/mine"), Bytes.of("1"), new Ttl.Seconds(60));
+        OwnWrites next = new OwnWrites();
+
+        next.addAll(own);
+
+        JournaledKeys nextKeys = new JournaledKeys(cluster, journalHolder, LIMITS, clock, _ -> {}, next);
+        assertThat(nextKeys.hasGranted(cluster.node("/mine").orElseThrow().lease()))
+                .isTrue();
+        assertThat(nextKeys.hasGranted(theirs)).isFalse();
+        assertThat(next.activity(Key.of("/mine"), index("/mine"))).contains(TaskLabel.Activity.WRITE);
     }
 
     @Test
@@ -310,10 +389,11 @@ class JournaledKeysTest {
         cluster.use(ApiVersion.V2);
         cluster.write(new DirectoryWrite.Create(Key.of("/d"), new Ttl.Seconds(60)));
         cluster.put("/d/a", "1");
-        deleteDirectories("/d");
+        cluster.put("/c/a", "1");
+        deleteDirectories("/c", "/d");
         clock.advance(Duration.ofSeconds(61));
         assertThat(undo().failures()).contains(new TaskFailure.Impossible(Key.of("/d/a"), UndoRejection.EXPIRED));
-        assertThat(cluster.paths()).isEmpty();
+        assertThat(cluster.paths()).containsExactly("/c", "/c/a");
     }
 
     @Test
@@ -449,6 +529,18 @@ class JournaledKeysTest {
     }
 
     @Test
+    void undoRestoresV2KeyWhoseTtlTheEditHasShortened() {
+        cluster.use(ApiVersion.V2);
+        cluster.put("/k", "1", Duration.ofSeconds(60));
+        keys.save(Key.of("/k"), Bytes.of("2"), new Ttl.Seconds(5), index("/k"));
+        clock.advance(Duration.ofSeconds(10));
+
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(cluster.value("/k")).contains("1");
+        assertThat(cluster.node("/k").flatMap(KeyNode::ttl)).contains(Duration.ofSeconds(50));
+    }
+
+    @Test
     void undoDoesNotRestoreKeyWhoseTtlWouldHaveRunOut() {
         cluster.use(ApiVersion.V2);
         keys.create(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60));
@@ -470,6 +562,27 @@ class JournaledKeysTest {
         redo();
         cluster.write(new DirectoryWrite.Update(Key.of("/d"), new Ttl.Seconds(5)));
         assertThat(undo().failures()).singleElement().matches(TaskFailure::isConflict);
+    }
+
+    @Test
+    void undoSendsNoUnguardedWriteToADirectoryThatItCannotRead() {
+        cluster.use(ApiVersion.V2);
+        cluster.write(new DirectoryWrite.Create(Key.of("/d"), new Ttl.Seconds(60)));
+        keys.write(new DirectoryWrite.Update(Key.of("/d"), Ttl.NONE));
+        cluster.takeWrites();
+        cluster.member().kill();
+
+        assertThat(undo().failures()).hasSize(1);
+        assertThat(cluster.takeWrites()).isEmpty();
+    }
+
+    @Test
+    void undoReportsKeyWhoseLeaseItCannotRead() {
+        cluster.put("/k", "1");
+        keys.save(Key.of("/k"), Bytes.of("1"), new Ttl.Seconds(60), index("/k"));
+        cluster.member().kill();
+
+        assertThat(undo().failures()).extracting(TaskFailure::key).containsExactly(Key.of("/k"));
     }
 
     @ParameterizedTest
@@ -508,6 +621,22 @@ class JournaledKeysTest {
     }
 
     @Test
+    void listenerCanStopAMutationBeforeItIsSent() {
+        Mutation.Listener veto = new Mutation.Listener() {
+            @Override
+            public void completed(List<Mutation.Step> steps) {}
+
+            @Override
+            public boolean beforeRound(List<Mutation.Attempt> attempts, long sinceRevision) {
+                return false;
+            }
+        };
+        Mutation create = Mutation.of(Write.create(Key.of("/k"), Bytes.of("1"), Ttl.NONE));
+        clock.call(Executors.callable(() -> keys.apply(create, 1, () -> false, veto)));
+        assertThat(cluster.paths()).isEmpty();
+    }
+
+    @Test
     void newChangeClearsRedo() {
         keys.create(Key.of("/a"), Bytes.of("1"), Ttl.NONE);
         undo();
@@ -530,6 +659,12 @@ class JournaledKeysTest {
         assertThat(journalHolder.journal().entries())
                 .extracting(entry -> entry.label().subject())
                 .containsExactly("/5");
+        keys.create(Key.of("/6"), Bytes.of("x".repeat(48)), Ttl.NONE);
+        keys.create(Key.of("/7"), Bytes.of("x".repeat(48)), Ttl.NONE);
+        assertThat(journalHolder.journal().entries())
+                .as("exactly 100 bytes")
+                .extracting(entry -> entry.label().subject())
+                .containsExactly("/6", "/7");
     }
 
     @Test
@@ -572,6 +707,10 @@ class JournaledKeysTest {
                 .isEqualTo(new TaskReport(
                         1, 2, KeyTally.of(KeyTally.Effect.DELETE, 1), List.of(), TaskReport.End.CANCELLED));
         assertThat(cluster.paths()).containsExactly("/a");
+        assertThat(journalHolder.journal().entries().getFirst().firstKeys(Direction.UNDO))
+                .containsExactly(Key.of("/a"));
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(cluster.paths()).isEmpty();
     }
 
     @Test
@@ -582,8 +721,12 @@ class JournaledKeysTest {
         cluster.traffic().dropNextResponse(SentRequest.named("DELETE"), cluster.member()::kill);
         Mutation.Group group =
                 Mutation.Group.of(Write.create(Key.of("/b"), Bytes.of("1"), Ttl.NONE), Write.delete(Key.of("/a")));
-        clock.call(Executors.callable(() -> move.apply(new Mutation(List.of(group)), 1, () -> false, _ -> {})));
+        Mutation.Group first = Mutation.Group.of(Write.create(Key.of("/first"), Bytes.of("0"), Ttl.NONE));
+        clock.call(Executors.callable(() -> move.apply(new Mutation(List.of(first, group)), 1, () -> false, _ -> {})));
         cluster.member().start();
+        move.create(Key.of("/unrelated"), Bytes.of("2"), Ttl.NONE);
+        assertThat(keys.isUndoable(journalHolder.journal().entries().getLast().number()))
+                .isTrue();
         assertThat(undo().failures()).contains(new TaskFailure.Impossible(Key.of("/b"), UndoRejection.ONLY_COPY));
         assertThat(cluster.paths()).containsExactly("/b");
     }

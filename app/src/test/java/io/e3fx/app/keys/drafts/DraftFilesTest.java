@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.app.session.RecordedFiles;
+import io.e3fx.app.session.connection.Origin;
 import io.e3fx.app.ui.diff.MergeProgress;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.KeyEntry;
@@ -95,6 +96,13 @@ class DraftFilesTest {
         assertThat(files().load()).isEqualTo(new DraftFiles.Found(List.of(DRAFT), List.of()));
         files().remove(DRAFT);
         assertThat(files().load().drafts()).isEmpty();
+    }
+
+    @Test
+    void findsDraftByItsConnection() throws IOException {
+        files().save(DRAFT.with(Origin.at("a:1")));
+        assertThat(files().hasDraftFrom(Origin.at("a:1")::equals)).isTrue();
+        assertThat(files().hasDraftFrom(Origin.at("b:1")::equals)).isFalse();
     }
 
     @Test

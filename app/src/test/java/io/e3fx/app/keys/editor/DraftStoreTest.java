@@ -113,19 +113,29 @@ class DraftStoreTest {
     }
 
     @Test
+    void storesDraftThatIsTypedAgainAfterItWasDiscarded() {
+        EditorViewModel editor = open("one");
+        type(editor, "/k", "mine");
+        editor.revert();
+        type(editor, "/k", "mine");
+
+        assertThat(open("one").draftKeys()).containsExactly(TreePath.of("/k"));
+    }
+
+    @Test
     void reportsDraftsBeyondTheLimit() {
         EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
         DraftLimits two = new DraftLimits(2, 1_000);
         new Drafts(home, background, two, Duration.ofSeconds(1)).join("one", "one", Ownership.LOCAL, editor, listener);
-        type(editor, "/a", "1");
-        type(editor, "/b", "2");
+        type(editor, "/b", "1");
+        type(editor, "/c", "2");
         assertThat(errors).isEmpty();
-        type(editor, "/c", "3");
-        type(editor, "/c", "34");
-        assertThat(editor.unstoredDraftsProperty().get()).containsExactly(TreePath.of("/c"));
-        assertThat(errors).isEqualTo(List.of(new Drafts.StorageError.LimitExceeded(List.of(TreePath.of("/c")))));
+        type(editor, "/a", "3");
+        type(editor, "/a", "34");
+        assertThat(editor.unstoredDraftsProperty().get()).containsExactly(TreePath.of("/a"));
+        assertThat(errors).isEqualTo(List.of(new Drafts.StorageError.LimitExceeded(List.of(TreePath.of("/a")))));
         open("one");
-        assertThat(restored.getLast()).containsExactlyInAnyOrder("/a", "/b");
+        assertThat(restored.getLast()).containsExactlyInAnyOrder("/b", "/c");
     }
 
     @Test

@@ -57,6 +57,7 @@ class ConfigurationFilesTest {
     void emptyMappingGivesNoKeyIfAnotherDocumentFillsIt() throws Exception {
         String text = "tls: {}\ntls-a: 1\nx: {}\n---\ntls: {a: null, b: 1}\nx: {y: {}}\n";
         assertThat(keys("x.yml", text, "")).containsExactly("tls-a=1", "tls/b=1", "x/y=");
+        assertThat(keys("x.yml", "tls: {a: null}\n---\ntls: 1", "1,2")).containsExactly("tls=1");
     }
 
     @Test

@@ -116,7 +116,7 @@ class KeyFilesTest {
                 # settings
                 export A=plain # a remark
                 B = 'single $x # no remark'
-                C="a \\"b\\" \\$c\\n"   # behind
+                C="a \\"b\\" \\$c\\r\\n"   # behind
                 D=#fff
                 E=
                 F='two
@@ -126,10 +126,11 @@ class KeyFilesTest {
                 .containsExactly(
                         new FileEntry("A", "plain"),
                         new FileEntry("B", "single $x # no remark"),
-                        new FileEntry("C", "a \"b\" $c\n"),
+                        new FileEntry("C", "a \"b\" $c\r\n"),
                         new FileEntry("D", "#fff"),
                         new FileEntry("E", ""),
                         new FileEntry("F", "two\nlines"));
+        assertThat(read(".env", "A=").entries()).containsExactly(new FileEntry("A", ""));
         assertRejected(".env", "A=1\nB\n", Fault.NO_NAME, 2);
         assertRejected(".env", "A=1\nB='x\n", Fault.UNCLOSED, 2);
         assertRejected(".env", "A='x'y\n", Fault.UNCLOSED, 1);

@@ -4,16 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.InvalidFileException.Fault;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyNamingTest {
@@ -85,6 +90,59 @@ class KeyNamingTest {
         assertThat(warnings(recorded("all-keys.yaml"), "/staging")).containsOnlyKeys(Loss.EMPTY_TOP);
         assertThat(warnings(recorded("all-keys.yaml"), "")).isEmpty();
         assertThat(keys(write("a.yaml", "'': {a: 1}"), "/services//")).containsExactly("/services//a");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a.yaml | b: 1                                                             | /app
+            a.yaml | {a: null, b: 1}                                                  | /app /app/a /app/a/x
+            a.json | [{"key":"/app/b","value":"1"}]                                   | ''
+            a.json | {"kvs":[{"key":"L2FwcC9h","value":"MQ==","lease":7}],"count":1} | /app/a
+            """)
+    void absenceProvesNothingAboutASkippedKey(String name, String text, String expected) throws Exception {
+        assertThat(mayOmit(ImportSource.of(write(name, text)))).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PUT", "LINE", "UNFOLLOWED", "PARTIAL", "NO_VALUE", "LIST", "LEASED"})
+    void absenceProvesNothingIfSkippedKeysAreNotNamed(Loss loss) throws Exception {
+        Losses losses = new Losses(Map.of(loss, List.of("/app/other")), Map.of(loss, Losses.MAX_NAMES + 1));
+
+        assertThat(mayOmit(new ImportSource.Parsed(List.of(), losses))).isEqualTo("/app /app/a /app/a/x /app/c");
+    }
+
+    /** Returns which of the destination's keys an import into /app must not offer to delete. */
+    private static String mayOmit(ImportSource source) throws Exception {
+        try (SpooledFile file = new SpooledFile(source, "/app", '/', ReadOptions.DEFAULT)) {
+            return Stream.of("/app", "/app/a", "/app/a/x", "/app/c")
+                    .filter(key -> file.mayOmit(TreePath.of(key)))
+                    .collect(Collectors.joining(" "));
+        }
+    }
+
+    @Test
+    void namesTheKeysWhoseValuesReferToAVariable() throws Exception {
+        Path file = write("a.env", """
+                HOST=db
+                BRACES=${OTHER}
+                PLAIN=$HOST:80
+                QUOTED="$HOST:80"
+                LITERAL='${HOST}'
+                ESCAPED="\\${HOST}"
+                PASSWORD=pa$Word
+                """);
+
+        try (SpooledFile keys = new SpooledFile(file, "/app", '/', ReadOptions.DEFAULT)) {
+            assertThat(keys.traits().unexpanded())
+                    .containsExactlyInAnyOrder(Key.of("/app/BRACES"), Key.of("/app/PLAIN"), Key.of("/app/QUOTED"));
+        }
+    }
+
+    @Test
+    void warnsIfEveryNameRepeatsTheDirectory() throws Exception {
+        assertThat(warnings(write("a.yaml", "app: {a: 1, b: 2}"), "app"))
+                .isEqualTo(Map.of(Loss.REPEATED_DIRECTORY, List.of("app/app/a")));
+        assertThat(warnings(write("a.yaml", "{app: {a: 1}, b: 2}"), "app")).isEmpty();
     }
 
     private static Path recorded(String name) throws Exception {

@@ -2,6 +2,7 @@ package io.e3fx.keyspace.formats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.client.Bytes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,6 +43,7 @@ class ListModeTest {
                 .isEqualTo(Map.of(
                         Loss.NO_VALUE, List.of("a:list:1"),
                         Loss.EMPTY_LIST, List.of("a:none")));
+        assertThat(read.lists()).map(Bytes::text).containsExactly("a:list", "a:none");
     }
 
     @ParameterizedTest
@@ -72,10 +74,11 @@ class ListModeTest {
                   - [0123, '1', True, yes, .inf, ~, !!binary /w==]
                 same: *list
                 secret: !vault abc
+                secrets: [!vault abc]
                 """, ListMode.JSON);
         String json = "[{'host':'b','port':80},['0123','1',true,'yes','.inf',null,'/w==']]".replace('\'', '"');
         assertThat(read.entries()).contains(new FileEntry("list", json), new FileEntry("same", json));
-        assertThat(read.losses().names()).isEqualTo(Map.of(Loss.TAG, List.of("secret")));
+        assertThat(read.losses().names()).isEqualTo(Map.of(Loss.TAG, List.of("secret", "secrets")));
     }
 
     @Test
@@ -83,5 +86,8 @@ class ListModeTest {
         assertThat(read("x.yaml", "spec:\n  mounts:\n  - {key: /a, value: b}\n", ListMode.KEYS)
                         .entries())
                 .containsExactly(new FileEntry("spec:mounts:0:key", "/a"), new FileEntry("spec:mounts:0:value", "b"));
+        assertThat(read("x.yaml", "a: [{key: k, value: v}, {key: /k}, {mod_revision: 2}]", ListMode.KEYS)
+                        .entries())
+                .hasSize(4);
     }
 }

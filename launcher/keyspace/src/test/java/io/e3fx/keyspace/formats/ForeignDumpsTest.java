@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.e3fx.client.Bytes;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,6 +80,7 @@ class ForeignDumpsTest {
             UNCLEAR_VALUES | x.json | {'header':{'revision':2},'kvs':[{'key':'L2E=','value':'a b'}]}
             UNCLEAR_KEYS   | x.json | {'header':{'revision':2},'kvs':[{'key':'/app/key','value':'fast'}]}
             UNCLEAR_KEYS   | x.json | [{'key':'L2E=','value':'MQ=='},{'key':'/b','value':'2'}]
+            UNCLEAR_KEYS   | x.json | [{'key':'name','mod_revision':2,'value':'fast'}]
             UNCLEAR_KEYS   | x.json | [{'key':'YWJj','value':'YWJj'}]
             LOST_BYTES     | x.json | [{'key':'/a','value':'\\ufffd\\ufffde'}]
             NOT_STRING     | x.json | [{'key':'/a','value':{'port':80}}]
@@ -106,6 +109,26 @@ class ForeignDumpsTest {
         FileContents read = read("x.json", text);
         assertThat(read.entries()).contains(new FileEntry("/b", ""));
         assertThat(read.losses().names()).containsOnlyKeys(Loss.KEYS_ONLY);
+    }
+
+    @Test
+    void entryWithARevisionOmitsOnlyAnEmptyValue() throws Exception {
+        assertThat(read("x.json", "[{'key':'name','mod_revision':2,'value':'a b'},{'key':'note','mod_revision':2}]")
+                        .entries())
+                .containsExactly(new FileEntry("name", "a b"), new FileEntry("note", ""));
+    }
+
+    @Test
+    void rejectsPastedOrPipedFields() {
+        String fields = "\"ClusterID\" : 1\n\"Key\" : \"/a\"\n";
+        InputStream pipe = new ByteArrayInputStream(fields.getBytes(UTF_8));
+
+        assertThatThrownBy(
+                        () -> KeyFiles.read(new ImportSource.Text(fields, FileFormat.YAML), '/', ReadOptions.DEFAULT))
+                .hasMessage("ETCDCTL_OUTPUT");
+        assertThatThrownBy(
+                        () -> new SpooledFile(pipe, Optional.of(FileFormat.YAML), "", '/', ReadOptions.DEFAULT).close())
+                .hasMessage("ETCDCTL_OUTPUT");
     }
 
     @Test

@@ -278,7 +278,7 @@ class KeyFilesTest {
         FileContents found = read("x.properties", """
                 pattern=^\\d{6}\\.\\d+$
                 dir=C:\\data
-                folder=My\\ Files
+                my\\ folder=My\\ Files
                 logs=logs\\
                 port=1
                 stored\\ name = \\ a\\:b\\=c\\#\\!\\\\d\\u4f60
@@ -290,7 +290,15 @@ class KeyFilesTest {
 
         assertThat(found.losses().names().values())
                 .containsExactly(List.of(
-                        "pattern (\\d \\.)", "dir (\\d)", "folder (\\ )", "logs (\\\u21b5)", "last (\\\u21b5)"));
+                        "pattern (\\d \\.)", "dir (\\d)", "my folder (\\ )", "logs (\\\u21b5)", "last (\\\u21b5)"));
+    }
+
+    @Test
+    void warnsOfQuotesThatPropertiesKeep() throws Exception {
+        assertThat(read("x.properties", "a=\"1\"\nb='2'\nc=\"3\" or 4\n")
+                        .losses()
+                        .names())
+                .isEqualTo(Map.of(Loss.QUOTES, List.of("a", "b")));
     }
 
     @Test
@@ -464,10 +472,13 @@ class KeyFilesTest {
     void folderImportSkipsMetadataAndReportsIt(@TempDir Path folder) throws Exception {
         Files.writeString(Files.createDirectory(folder.resolve(".git")).resolve("HEAD"), "ref");
         Files.writeString(Files.createDirectory(folder.resolve("d")).resolve(".DS_Store"), "");
+        Files.createDirectory(folder.resolve("empty"));
         Files.writeString(folder.resolve(".gitignore"), "\uFEFFx\r\n");
         FileContents read = KeyFiles.read(ImportSource.of(folder), '/', ReadOptions.DEFAULT);
         assertThat(read.entries()).containsExactly(new FileEntry(".gitignore", "\uFEFFx\r\n"));
-        assertThat(read.losses().names()).isEqualTo(Map.of(Loss.METADATA, List.of(".git", "d/.DS_Store")));
+        assertThat(read.losses().names())
+                .isEqualTo(
+                        Map.of(Loss.METADATA, List.of(".git", "d/.DS_Store"), Loss.EMPTY_DIRECTORY, List.of("empty")));
     }
 
     @Test

@@ -139,6 +139,30 @@ class KeyNamingTest {
     }
 
     @Test
+    void skipsAndReportsTheEmptyKey() throws Exception {
+        Path file = write("a.json", "{\"\": 1, \"a\": 2}");
+
+        assertThat(keys(file, "")).containsExactly("a");
+        assertThat(warnings(file, "")).containsOnlyKeys(Loss.NAME);
+        assertThat(warnings(write("a.json", "{}"), "")).containsOnlyKeys(Loss.NO_KEYS);
+    }
+
+    @Test
+    void twoLeadingSeparatorsInAFlatFileStayTwo() throws Exception {
+        assertThat(keys(write("a.json", "{\"//a\": 1, \"b\": 2}"), "/app")).containsExactly("/app//a", "/app/b");
+    }
+
+    @Test
+    void keyBelongsOnlyToTheOutermostListAboveIt() {
+        FileLists lists = new FileLists(List.of(Key.of("/a/0"), Key.of("/a"), Key.of("/b")), '/');
+
+        assertThat(lists.isEmpty()).isFalse();
+        assertThat(lists.prefixes()).map(Bytes::text).containsExactly("/a/", "/b/");
+        assertThat(lists.prefixOf(Key.of("/a/1"))).contains(Bytes.of("/a/"));
+        assertThat(lists.prefixOf(Key.of("/ab"))).isEmpty();
+    }
+
+    @Test
     void warnsIfEveryNameRepeatsTheDirectory() throws Exception {
         assertThat(warnings(write("a.yaml", "app: {a: 1, b: 2}"), "app"))
                 .isEqualTo(Map.of(Loss.REPEATED_DIRECTORY, List.of("app/app/a")));

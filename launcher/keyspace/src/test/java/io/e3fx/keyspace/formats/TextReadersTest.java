@@ -76,6 +76,11 @@ class TextReadersTest {
     }
 
     @Test
+    void nameOfAPropertyMayHaveAnEscapedEqualsSign() throws Exception {
+        assertThat(keysOfEachReading("a\\=b=c=1")).contains(List.of(new FileEntry("a=b", "c=1")));
+    }
+
+    @Test
     void readsVeryLongLines() throws Exception {
         assertThat(read("a=" + "x".repeat(100_000)).shown()).isEqualTo(TextFormat.ENV);
         assertThatThrownBy(() -> read("x ".repeat(100_000))).hasMessage("UNKNOWN_TEXT");

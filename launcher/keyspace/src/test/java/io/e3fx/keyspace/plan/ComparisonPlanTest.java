@@ -381,11 +381,13 @@ class ComparisonPlanTest {
     void emptyMappingIsWrittenOnlyWhereKeyAndSubtreeAreAbsent() throws Exception {
         List.of("/tls", "/db/password", "/newer", "/text").forEach(key -> here.put(key, "1"));
         here.put("/same", "");
-        String text = "{tls: {}, db: {password: null}, new: {}, same: {}, text: '', a: {}, a-b: {}, a/b: 1}";
+        String text = "{tls: {}, db: {password: null}, new: {}, new-a: 1, same: {}, text: '', a: {}, a-b: {}, a/b: 1}";
 
         assertThat(kinds(ofFile("a.yaml", text, "/", Scope.SOURCE_ONLY)))
                 .isEqualTo(Map.of(
                         "/new",
+                        Kind.NEW,
+                        "/new-a",
                         Kind.NEW,
                         "/same",
                         Kind.SAME,

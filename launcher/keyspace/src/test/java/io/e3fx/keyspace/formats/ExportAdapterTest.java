@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.client.tree.TreeSink;
+import io.e3fx.keyspace.syntax.Formats;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -56,11 +58,75 @@ class ExportAdapterTest {
     }
 
     @Test
+    void reportsNamesThatAFormatCannotHold() {
+        FileEntry[] odd = {new FileEntry(BYTES, Bytes.of("1")), new FileEntry("\0a", "1")};
+        assertThat(fit(FileFormat.YAML, odd).losses().counts()).isEqualTo(Map.of(Loss.BYTES, 2));
+        assertThat(fit(FileFormat.ETCDCTL, odd).entries()).hasSize(2);
+
+        FileEntry deepest = new FileEntry("a/".repeat(Formats.MAX_DEPTH - 2) + "k", "1");
+        FileEntry tooDeep = new FileEntry("b/".repeat(Formats.MAX_DEPTH - 1) + "k", "1");
+        assertThat(fit(FileFormat.YAML, deepest, tooDeep).entries()).containsExactly(deepest);
+        assertThat(fit(FileFormat.FLAT_JSON, deepest, tooDeep).entries()).hasSize(2);
+    }
+
+    @Test
+    void keyOfTheExportedDirectoryNeedsFullNames() {
+        try (ExportSource source = new ExportSource(List.of(TreePath.of("/d")), '/')) {
+            source.entry(row(TreePath.of("/d").asOwnKey(), "1"));
+            source.entry(row(TreePath.of("/d/a"), "2"));
+            try (Export relative =
+                            ExportAdapter.adapt(source, FileFormat.YAML, KeyNames.RELATIVE, LeasedKeys.SKIP, '/');
+                    Export full = ExportAdapter.adapt(source, FileFormat.YAML, KeyNames.FULL, LeasedKeys.SKIP, '/');
+                    Export complete = ExportAdapter.adaptKeepingAllKeys(
+                            source, KeyNames.RELATIVE, LeasedKeys.SKIP, '/', FileFormat.CSV)) {
+                assertThat(relative.losses().names()).isEqualTo(Map.of(Loss.OWN_VALUE, List.of("/d")));
+                assertThat(full.keyCount()).isEqualTo(2);
+                assertThat(complete.keyCount()).isEqualTo(2);
+            }
+        }
+    }
+
+    @Test
+    void defaultFormatKeepsAnotherSeparatorInFullNames() {
+        try (ExportSource source = ExportSource.below(Bytes.EMPTY, ':')) {
+            source.entry(row(TreePath.of(Bytes.of("a:b"), ':'), "1"));
+            try (Export export =
+                    ExportAdapter.adaptKeepingAllKeys(source, KeyNames.FULL, LeasedKeys.SKIP, ':', FileFormat.CSV)) {
+                assertThat(export.format()).isEqualTo(FileFormat.FLAT_JSON);
+            }
+        }
+    }
+
+    @Test
+    void reportsMarkersLostBytesAndKeysOfAnExpiringDirectory() {
+        try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/')) {
+            source.entry(row(TreePath.of("/dir"), "etcdv3_dir_$2H#%gRe3*t"));
+            source.entry(row(TreePath.of("/lost"), "\ufffd"));
+            source.omitted(TreePath.of("/ttl"), TreeSink.Omission.DIRECTORY_TTL);
+            source.entry(row(TreePath.of("/ttl/a"), "1"));
+            try (Export export = ExportAdapter.adapt(source, FileFormat.CSV, KeyNames.FULL, LeasedKeys.SKIP, '/')) {
+                assertThat(export.losses().names())
+                        .isEqualTo(Map.of(
+                                Loss.MARKER,
+                                List.of("/dir"),
+                                Loss.LOST_BYTES,
+                                List.of("/lost"),
+                                Loss.LEASED,
+                                List.of("/ttl/a")));
+            }
+        }
+    }
+
+    private static KeyRow row(TreePath key, String value) {
+        return new KeyRow(key, Optional.of(Bytes.of(value)), Optional.empty(), Optional.empty(), 1, 1);
+    }
+
+    @Test
     void sortsByNameWithTheKeysOfADirectoryBeforeItsMappings() throws Exception {
         try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/')) {
             for (String name : List.of("!a", "/a-b/y", "/a", "/a/s/z", "/a/x", "/k10", "/k1", "foo", "zz/y")) {
                 TreePath key = name.equals("/a") ? TreePath.of(name).asOwnKey() : TreePath.of(name);
-                source.entry(new KeyRow(key, Optional.of(Bytes.of("v")), Optional.empty(), Optional.empty(), 1, 1));
+                source.entry(row(key, "v"));
             }
             assertThat(names(Exports.contents(ExportAdapter.adapt(
                             source, FileFormat.FLAT_JSON, KeyNames.RELATIVE, LeasedKeys.INCLUDE, '/'))))

@@ -96,6 +96,7 @@ class KeyFilesTest {
         assertRejected("t.csv", "key,value\na, \"b, c\"\n", Fault.CELLS, 2);
         assertRejected("t.csv", "key,value\na,\"b\n", Fault.UNCLOSED, 2);
         assertRejected("t.csv", "key,value,ttl\na,b,soon\n", Fault.TTL, 2, "soon");
+        assertRejected("t.csv", "key,value,ttl\na,b,0\n", Fault.TTL, 2, "0");
         assertRejected("t.csv", "key;value;ttl\na;b;3.000\n", Fault.TTL, 2, "3.000");
         assertRejected("t.csv", "key,value\na,1\na,2\n", Fault.DUPLICATE_KEY, "a", 3);
         assertRejected("t.csv", "key,value,encoding\na,?,base64\n", Fault.BASE64, 2);

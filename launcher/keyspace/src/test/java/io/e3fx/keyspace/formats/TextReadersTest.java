@@ -81,6 +81,13 @@ class TextReadersTest {
     }
 
     @Test
+    void tableBelowOtherLinesIsNotCertain() throws Exception {
+        assertThat(read("a='1\nkey,value\nb,2'\n").all())
+                .extracting(Readings.Reading::format)
+                .contains(TextFormat.ENV, TextFormat.CSV);
+    }
+
+    @Test
     void readsVeryLongLines() throws Exception {
         assertThat(read("a=" + "x".repeat(100_000)).shown()).isEqualTo(TextFormat.ENV);
         assertThatThrownBy(() -> read("x ".repeat(100_000))).hasMessage("UNKNOWN_TEXT");

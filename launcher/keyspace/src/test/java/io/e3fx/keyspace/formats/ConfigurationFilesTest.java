@@ -3,6 +3,7 @@ package io.e3fx.keyspace.formats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.keyspace.task.Messages;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +62,16 @@ class ConfigurationFilesTest {
     }
 
     @Test
+    void mergeKeepsEmptyMappingsListsAndLosses() throws Exception {
+        String text = "a: {}\nb: {}\n---\nlist: [1]\nnone: null\n";
+        assertThat(keys("x.yml", text, "")).containsExactly("a=", "b=", "list/0=1");
+        try (SpooledFile file = read("x.yml", text, "")) {
+            assertThat(file.lists().prefixes()).map(Bytes::text).containsExactly("list/");
+            assertThat(file.losses().names()).containsOnlyKeys(Loss.EMPTY_MAPPING, Loss.NO_VALUE, Loss.MERGED);
+        }
+    }
+
+    @Test
     void mergesDocumentsThatAgree() throws Exception {
         String text =
                 "---\n---\na: {b: 1}\nl: [{x: 1, y: 2}]\n---\n# none\n---\na: {b: 1, c: 2}\nl: [{y: 2, x: 1}]\n---\n";
@@ -80,6 +91,7 @@ class ConfigurationFilesTest {
         String text = "a: 1\nb: 1\nl: [x, y]\n---\na: 2\nc: 2\n---\n---\na: 3\nl: [z]\n";
         assertThat(keys("x.yml", text, "1, 3")).containsExactly("a=3", "b=1", "l/0=z");
         assertThat(keys("x.yml", text, "3,2")).containsExactly("a=2", "c=2", "l/0=z");
+        assertThat(keys("x.yml", "z: 1\n---\na: 2\nb: 2\nz: 2", "1,2")).contains("z=2");
         try (SpooledFile file = read("x.yml", text, "1,3")) {
             assertThat(file.losses().names())
                     .isEqualTo(Map.of(Loss.DOCUMENT, List.of("2"), Loss.OVERRIDDEN, List.of("a", "l")));

@@ -80,7 +80,7 @@ class ConfigurationFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"[1]", "[2, 1]", "[]", "1", "null"})
+    @ValueSource(strings = {"[1]", "[2, 1]", "[]", "1", "null", "[3]\n---\na: [1, 2]"})
     void rejectsDocumentsThatDisagree(String value) {
         assertThatThrownBy(() -> keys("x.yml", "a: [1, 2]\n---\na: " + value, ""))
                 .hasMessage("DOCUMENTS");

@@ -97,7 +97,7 @@ class KeyNamingTest {
             a.yaml | b: 1                                                             | /app
             a.yaml | {a: null, b: 1}                                                  | /app /app/a /app/a/x
             a.json | [{"key":"/app/b","value":"1"}]                                   | ''
-            a.json | {"kvs":[{"key":"L2FwcC9h","value":"MQ==","lease":7}],"count":1} | /app/a
+            a.json | {"kvs":[{"key":"L2FwcC9h","value":"MQ==","lease":7}],"count":1}  | /app/a
             """)
     void absenceProvesNothingAboutASkippedKey(String name, String text, String expected) throws Exception {
         assertThat(mayOmit(ImportSource.of(write(name, text)))).isEqualTo(expected);

@@ -106,6 +106,22 @@ class SourceDirectoryTest {
                 .containsExactly(expected.split(" "));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /env/   | /env/x: 1               | /app/x
+            /env/x/ | /env/x: 1               | /app/env/x
+            /env/   | {/env/x: 1, /web/x: 1}  | /app/env/x /app/web/x
+            ''      | /app/x: 1               | /app/app/x
+            """)
+    void replacesTheSelectedDirectoryOnlyIfAllNamesAreInIt(String selected, String yaml, String expected)
+            throws Exception {
+        ReadOptions options = ReadOptions.DEFAULT.replacingSource(
+                new SourceDirectory.Hints(Optional.empty(), Optional.of(Bytes.of(selected))));
+
+        assertThat(keys(Files.writeString(folder.resolve("a.yaml"), yaml), "/app", '/', options))
+                .containsExactly(expected.split(" "));
+    }
+
     private static ReadOptions remembering(String prefix) {
         return ReadOptions.DEFAULT.replacingSource(
                 new SourceDirectory.Hints(Optional.of(Bytes.of(prefix)), Optional.empty()));

@@ -227,6 +227,18 @@ class JournaledKeysTest {
     }
 
     @Test
+    void undoOfV2ScriptRestoresKeyWhoseNameBecameADirectory() {
+        cluster.use(ApiVersion.V2);
+        cluster.put("/a", "1");
+        KeyAccess script = keys.asOneEntry(new TaskLabel(TaskLabel.Activity.REQUEST, "/a"));
+        script.write(Write.delete(Key.of("/a")));
+        script.create(Key.of("/a/k"), Bytes.of("2"), Ttl.NONE);
+
+        assertThat(undo().isAllDone()).isTrue();
+        assertThat(cluster.value("/a")).contains("1");
+    }
+
+    @Test
     void recognizesOwnWritesByKeyAndModRevision() {
         cluster.use(ApiVersion.V2);
         keys.create(Key.of("/d/k"), Bytes.of("1"), Ttl.NONE);

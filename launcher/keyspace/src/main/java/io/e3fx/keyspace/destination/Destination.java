@@ -1,6 +1,8 @@
 package io.e3fx.keyspace.destination;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyValues;
@@ -37,6 +39,11 @@ public interface Destination {
     /** Returns the means to run several reads at once. */
     default BulkReads<?> bulk() {
         return new BulkReads<>(keys(), Optional.empty());
+    }
+
+    /** Whether a scan of the prefix omits this key below it, so that only a direct read finds it. */
+    default boolean isUnlisted(Bytes prefix, Key key) {
+        return false;
     }
 
     /**

@@ -45,6 +45,7 @@ public final class ListRows {
         int[] listOfRow = new int[differences.list().size()];
         long[] modRevisions = new long[prefixes.size()];
         Map<Integer, List<Key>> keptKeys = new HashMap<>();
+        Map<Integer, List<Key>> addedKeys = new HashMap<>();
         BitSet rows = new BitSet();
         BitSet blockedLists = new BitSet();
         for (int row = 0; row < listOfRow.length; row++) {
@@ -61,6 +62,8 @@ public final class ListRows {
                     difference.current().map(KeyEntry::modRevision).orElse(0L));
             if (difference.kind() == Kind.CHANGED || difference.kind() == Kind.SAME) {
                 keptKeys.computeIfAbsent(list, _ -> new ArrayList<>()).add(difference.key());
+            } else if (difference.kind() == Kind.NEW) {
+                addedKeys.computeIfAbsent(list, _ -> new ArrayList<>()).add(difference.key());
             }
             rows.set(row, difference.kind().isApplicable() && !isExtraMarker(difference));
             if (difference.kind() == Kind.BLOCKED) {
@@ -69,7 +72,10 @@ public final class ListRows {
         }
         List<ReplacedList> replaced = IntStream.range(0, prefixes.size())
                 .mapToObj(list -> new ReplacedList(
-                        prefixes.get(list), modRevisions[list], keptKeys.getOrDefault(list, List.of())))
+                        prefixes.get(list),
+                        modRevisions[list],
+                        keptKeys.getOrDefault(list, List.of()),
+                        addedKeys.getOrDefault(list, List.of())))
                 .toList();
         return new ListRows(replaced, listOfRow, rows, blockedLists);
     }

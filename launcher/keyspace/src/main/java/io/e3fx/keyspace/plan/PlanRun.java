@@ -90,7 +90,7 @@ public record PlanRun(Destination destination, Plan plan, OperationLimits limits
         }
         Optional<TaskFailure> failure;
         try {
-            failure = list.findChange(destination.bulk().keys()).map(TaskFailure.ListChanged::new);
+            failure = list.findChange(destination).map(TaskFailure.ListChanged::new);
         } catch (EtcdException e) {
             failure = Optional.of(TaskFailure.rejected(new Key(list.prefix()), e));
         }

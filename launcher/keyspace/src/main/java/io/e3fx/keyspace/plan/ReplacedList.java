@@ -3,30 +3,36 @@ package io.e3fx.keyspace.plan;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.keyspace.destination.Destination;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A list that a plan replaces as a whole. Immutable.
  *
  * @param modRevision that of the newest key that the preview has seen in it
  * @param keptKeys those that the preview has seen in it, and that the file has too
+ * @param addedKeys those that only the file has
  */
-public record ReplacedList(Bytes prefix, long modRevision, List<Key> keptKeys) {
+public record ReplacedList(Bytes prefix, long modRevision, List<Key> keptKeys, List<Key> addedKeys) {
     public ReplacedList {
         keptKeys = List.copyOf(keptKeys);
+        addedKeys = List.copyOf(addedKeys);
     }
 
     /**
      * Returns a key that was written after the preview, and would become a field of another item. Returns the list's
      * prefix if a key was deleted that the new list needs. Blocks.
      */
-    Optional<Key> findChange(KeyValues keys) throws EtcdException, InterruptedException {
+    Optional<Key> findChange(Destination destination) throws EtcdException, InterruptedException {
+        KeyValues keys = destination.bulk().keys();
         List<Key> newer = new ArrayList<>();
         Set<Key> missing = new HashSet<>(keptKeys);
         var _ = keys.scan(Scan.keysOnly(prefix, Bytes.EMPTY), entry -> {
@@ -37,6 +43,19 @@ public record ReplacedList(Bytes prefix, long modRevision, List<Key> keptKeys) {
         });
         if (!newer.isEmpty()) {
             return Optional.of(newer.getFirst());
+        }
+        List<Key> unlisted = Stream.concat(keptKeys.stream(), addedKeys.stream())
+                .filter(key -> destination.isUnlisted(prefix, key))
+                .toList();
+        for (Key key : unlisted) {
+            Optional<KeyEntry> entry = keys.get(key);
+            if (entry.isEmpty()) {
+                continue;
+            }
+            if (entry.get().modRevision() > modRevision) {
+                return Optional.of(key);
+            }
+            missing.remove(key);
         }
         return missing.isEmpty() ? Optional.empty() : Optional.of(new Key(prefix));
     }

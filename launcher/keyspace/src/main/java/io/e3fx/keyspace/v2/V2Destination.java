@@ -1,7 +1,9 @@
 package io.e3fx.keyspace.v2;
 
+import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdError;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.RejectedException;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.Mutation;
@@ -108,10 +110,18 @@ public record V2Destination(KeyAccess keys) implements Destination {
                 .map(TreeSource::target)
                 .filter(V2Names::isValid)
                 .toList());
+        // A listing omits hidden names, so each of them needs its own read.
+        Map<TreePath, List<TreePath>> hiddenByParent = targets.stream()
+                .filter(target -> V2Names.isValid(target) && !target.isOwnKey() && V2Names.isHidden(target))
+                .collect(Collectors.groupingBy(TreePath::parent));
         Map<TreePath, KeyNode> existing = new HashMap<>();
         while (!unread.isEmpty()) {
             TargetListing inside = new TargetListing(targets);
-            list(unread.pop(), inside).ifPresent(found -> existing.put(found.path(), found));
+            Optional<KeyNode> node = list(unread.pop(), inside);
+            node.ifPresent(found -> existing.put(found.path(), found));
+            if (node.orElse(null) instanceof DirectoryNode directory) {
+                unread.addAll(hiddenByParent.getOrDefault(directory.path(), List.of()));
+            }
             for (KeyNode child : inside.children) {
                 existing.put(child.path(), child);
                 if (child instanceof DirectoryNode && directories.contains(child.path())) {
@@ -167,6 +177,11 @@ public record V2Destination(KeyAccess keys) implements Destination {
         return isKey
                 ? item.blocked(Blocked.Reason.DIRECTORY)
                 : new PlanItem<>(item.source(), item.target(), TargetState.MERGED);
+    }
+
+    @Override
+    public boolean isUnlisted(Bytes prefix, Key key) {
+        return HiddenKeys.isUnlisted(TreePath.ofPrefix(prefix), V2Names.path(key));
     }
 
     @Override

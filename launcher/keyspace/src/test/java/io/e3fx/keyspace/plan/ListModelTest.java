@@ -35,6 +35,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.Load;
@@ -112,6 +113,45 @@ class ListModelTest {
                 .isEqualTo(!isImported);
         assertThat(keys.value("/l/users/0/admin").isEmpty()).isEqualTo(isImported);
         assertThat(keys.value("/l/users/2/name").isPresent()).isEqualTo(isImported);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"_id", "_meta/id", "_meta/_id"})
+    void replacesAHiddenV2Field(String field) {
+        keys.use(ApiVersion.V2);
+        Map.of("0/name", "alice", "0/admin", "true", "0/" + field, "1")
+                .forEach((name, value) -> keys.put("/l/users/" + name, value));
+
+        TaskReport report = importText(
+                "users: [{name: bob, %s}]"
+                        .formatted(field.contains("/") ? field.replace("/", ": {") + ": 2}" : field + ": 2"),
+                "/l",
+                true,
+                new Random(1),
+                () -> {});
+
+        assertThat(report.failures()).isEmpty();
+        assertThat(keys.value("/l/users/0/" + field)).contains("2");
+        assertThat(keys.value("/l/users/0/admin")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"_id, false", "_id, true", "_new, false"})
+    void changeOfAHiddenV2FieldAfterThePreviewKeepsTheWholeList(String field, boolean isDeleted) {
+        keys.use(ApiVersion.V2);
+        Map.of("name", "alice", "admin", "true", "_id", "1")
+                .forEach((name, value) -> keys.put("/l/users/0/" + name, value));
+
+        TaskReport report = importText("users: [{name: bob, _id: 2, _new: 2}]", "/l", true, new Random(1), () -> {
+            if (isDeleted) {
+                keys.delete("/l/users/0/" + field);
+            } else {
+                keys.put("/l/users/0/" + field, "theirs");
+            }
+        });
+
+        assertThat(report.failures()).singleElement().isInstanceOf(TaskFailure.ListChanged.class);
+        assertThat(keys.value("/l/users/0/name")).contains("alice");
     }
 
     @ParameterizedTest

@@ -85,9 +85,23 @@ final class DraftSaver {
         checks.put(key, check);
         check.run(() -> syntax.warning(replaced, draft), warning -> {
             checks.remove(key);
-            if (stateOf(key) instanceof EditState.Editing now && now.draft().equals(draft)) {
-                save(now, input.apply(warning), syntax.charset(), review);
+            if (!(stateOf(key) instanceof EditState.Editing now)) {
+                // The draft was discarded, or another save has taken it.
+                return;
             }
+            if (!now.draft().equals(draft) || editor.isInvalid(key)) {
+                editor.listener().editedDuringCheck(key);
+                return;
+            }
+            Input checked = input.apply(warning);
+            if (!editor.isShown(key)
+                    && now.next(checked).equals(now)
+                    && !now.theirs().equals(editing.theirs())) {
+                // The key was removed or recreated meanwhile, and no banner shows that.
+                editor.listener().endedUnseen(key, new EditState.Note.Conflict());
+                return;
+            }
+            save(now, checked, syntax.charset(), review);
         });
     }
 

@@ -105,6 +105,9 @@ public final class EditorViewModel implements ShownEditor {
         /** A save has ended and left a draft, while another key is shown. */
         default void endedUnseen(TreePath key, EditState.Note outcome) {}
 
+        /** A save was not sent, because the draft was edited while it was being validated. */
+        default void editedDuringCheck(TreePath key) {}
+
         default void discarded(TreePath key, Runnable undo) {}
     }
 

@@ -56,6 +56,11 @@ record SaveFeedback(Page page, Runnable focusValue) implements EditorViewModel.L
         }
     }
 
+    @Override
+    public void editedDuringCheck(TreePath key) {
+        page.host().warn(page.text("editor.editedDuringCheck", key));
+    }
+
     private void offerDraft(TreePath key, String message) {
         page.host()
                 .toastWithAction(

@@ -344,18 +344,42 @@ class EditorViewModelTest {
         settle.run();
         assertThat(((EditState.Editing) queued.stateProperty().get()).note()).isInstanceOf(EditState.Note.Warned.class);
 
+        List<String> reports = new ArrayList<>();
+        queued.setListener(new EditorViewModel.Listener() {
+            @Override
+            public void editedDuringCheck(TreePath key) {
+                reports.add("edited");
+            }
+
+            @Override
+            public void endedUnseen(TreePath key, EditState.Note outcome) {
+                reports.add(outcome.getClass().getSimpleName());
+            }
+        });
+
         // A result does not count for what was typed meanwhile.
         queued.type(Bytes.of(stored + "a: 1"));
         queued.save();
         queued.type(Bytes.of(stored + "a: 1\nb: ["));
         settle.run();
         assertThat(keys.value("/k")).contains(stored);
+        assertThat(reports).containsExactly("edited");
 
         queued.type(Bytes.of(stored + "a: 2"));
         queued.save();
         queued.select(Optional.empty());
         settle.run();
         assertThat(keys.value("/k")).contains(stored + "a: 2");
+
+        queued.select(Optional.of(TreePath.of("/k")));
+        settle.run();
+        queued.edit();
+        queued.type(Bytes.of(stored + "a: 3"));
+        queued.save();
+        queued.select(Optional.empty());
+        queued.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
+        settle.run();
+        assertThat(reports).containsExactly("edited", "Conflict");
     }
 
     @Test

@@ -63,7 +63,7 @@ record SaveFeedback(Page page, Runnable focusValue) implements EditorViewModel.L
 
     private void offerDraft(TreePath key, String message) {
         page.host()
-                .toastWithAction(
+                .advise(
                         message,
                         page.text("editor.unseen.open"),
                         () -> page.cluster().keys().reveal(key),

@@ -24,6 +24,8 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.undo.JournalDriver;
+import io.e3fx.testkit.Hold;
+import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,6 +71,25 @@ class V3WindowTest extends KitWindow {
         driver.click("#toast-action");
         driver.expect("the restored key", () -> get("/app/greeting").equals("mine"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+    }
+
+    @Test
+    void warnsOfAFailedSaveOfAKeyThatIsNoLongerShown() {
+        put("/a", "1");
+        put("/b", "2");
+        connect();
+        driver.reveal("/a");
+        driver.click("#edit");
+        driver.type("0");
+        Hold write = cluster.traffic().holdNextRequest(SentRequest::isWrite);
+        driver.click("#save");
+        driver.reveal("/b");
+        put("/a", "theirs");
+
+        write.release();
+
+        driver.expect("the toast", () -> driver.showsToast("Not saved: /a has changed on the server"));
+        assertThat(driver.count(".notification.warning")).isOne();
     }
 
     @Test

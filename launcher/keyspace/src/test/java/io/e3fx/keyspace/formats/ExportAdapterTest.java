@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that data that a format cannot represent is reported before anything is written. */
 class ExportAdapterTest {
@@ -82,6 +84,17 @@ class ExportAdapterTest {
                 assertThat(relative.losses().names()).isEqualTo(Map.of(Loss.OWN_VALUE, List.of("/d")));
                 assertThat(full.keyCount()).isEqualTo(2);
                 assertThat(complete.keyCount()).isEqualTo(2);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NESTED_JSON", "FLAT_JSON", "YAML", "CSV"})
+    void writesFullNamesOnRequest(FileFormat format) throws Exception {
+        try (ExportSource source = new ExportSource(List.of(TreePath.of("/shop")), '/')) {
+            source.entry(row(TreePath.of("/shop/a"), "1"));
+            try (Export export = ExportAdapter.adapt(source, format, KeyNames.FULL, LeasedKeys.SKIP, '/')) {
+                assertThat(export.preview()).contains("/shop");
             }
         }
     }

@@ -25,6 +25,10 @@ class ExportListsTest {
     private String roundTrip(Stream<String> names, FileFormat format) throws Exception {
         Map<Bytes, Bytes> keys = new TreeMap<>();
         names.forEach(name -> keys.put(Bytes.of("/d/" + name), Bytes.of("/" + name)));
+        return roundTrip(keys, format);
+    }
+
+    private String roundTrip(Map<Bytes, Bytes> keys, FileFormat format) throws Exception {
         Path file = folder.resolve("x." + format.extension());
         try (Export export = Exports.below(Bytes.of("/d/"), keys, format, '/')) {
             export.write(Files.newOutputStream(file));
@@ -49,6 +53,25 @@ class ExportListsTest {
                 .isEqualTo(json);
         assertThat(roundTrip(Stream.of(names.split(" ")), FileFormat.YAML).contains("-"))
                 .isEqualTo(json.contains("["));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            format=dbx-etcd-bundle entries/0=a | {format:dbx-etcd-bundle,entries:{0:a}}
+            format=dbx-etcd-bundle other/0=a   | {format:dbx-etcd-bundle,other:[a]}
+            format=text entries/0=a            | {format:text,entries:[a]}
+            a=dbx-etcd-bundle entries/0=a      | {a:dbx-etcd-bundle,entries:[a]}
+            a/0/key=L2E= a/0/value=MQ==        | {a:{0:{key:L2E=,value:MQ==}}}
+            a/0/key=name a/0/value=1           | {a:[{key:name,value:1}]}
+            a/b/0/key=/k a/b/0/value=1         | {a:{b:[{key:/k,value:1}]}}
+            """)
+    void writesAMappingIfTheValuesWouldMakeAListLookLikeADump(String pairs, String json) throws Exception {
+        Map<Bytes, Bytes> keys = new TreeMap<>();
+        for (String pair : pairs.split(" ")) {
+            String[] parts = pair.split("=", 2);
+            keys.put(Bytes.of("/d/" + parts[0]), Bytes.of(parts[1]));
+        }
+        assertThat(roundTrip(keys, FileFormat.NESTED_JSON)).isEqualTo(json);
     }
 
     @Test

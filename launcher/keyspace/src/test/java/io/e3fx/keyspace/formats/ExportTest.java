@@ -37,6 +37,18 @@ class ExportTest {
         assertThat(home.toFile().list()).containsExactly("old");
     }
 
+    /** No write notices this interruption, because none follows it. */
+    @Test
+    void folderExportCancelledBetweenFilesLeavesNoFolder() {
+        try (Export export = Exports.of(List.of(new FileEntry("a", "1")), FileFormat.FOLDER)) {
+            Thread.currentThread().interrupt();
+            assertThatIOException().isThrownBy(() -> export.write(home.resolve("new"), _ -> {}));
+        } finally {
+            var _ = Thread.interrupted();
+        }
+        assertThat(home).isEmptyDirectory();
+    }
+
     @Test
     void skipsLeasedKeyWhoseTtlIsUnknown() {
         try (ExportSource source = new ExportSource(List.of(TreePath.ROOT), '/')) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -35,6 +36,7 @@ class ForeignDumpsTest {
             strings = {
                 "[{'key':'/app/mode','value':'fast'}]",
                 "[{'Key':'/app/mode','Value':'fast'}]",
+                "[{'key':'/app/mode','value':'fast','dir':false,'nodes':null}]",
                 "[{'key':'L2FwcC9tb2Rl','value':'ZmFzdA=='}]",
                 "[{'key':'L2FwcC9tb2Rl','create_revision':2,'mod_revision':2,'version':1,'value':'ZmFzdA=='}]",
                 "{\n'key':'L2FwcC9tb2Rl','mod_revision':2,'value':'ZmFzdA=='\n}",
@@ -80,13 +82,15 @@ class ForeignDumpsTest {
             UNCLEAR_VALUES | x.json | {'header':{'revision':2},'kvs':[{'key':'L2E=','value':'a b'}]}
             UNCLEAR_KEYS   | x.json | {'header':{'revision':2},'kvs':[{'key':'/app/key','value':'fast'}]}
             UNCLEAR_KEYS   | x.json | [{'key':'L2E=','value':'MQ=='},{'key':'/b','value':'2'}]
+            UNCLEAR_KEYS   | x.json | [{'key':'/b','value':'2'},{'key':'L2E=','value':'MQ=='}]
             UNCLEAR_KEYS   | x.json | [{'key':'name','mod_revision':2,'value':'fast'}]
             UNCLEAR_KEYS   | x.json | [{'key':'YWJj','value':'YWJj'}]
             LOST_BYTES     | x.json | [{'key':'/a','value':'\\ufffd\\ufffde'}]
             NOT_STRING     | x.json | [{'key':'/a','value':{'port':80}}]
             NO_NAME        | x.json | [{'key':'/a','value':'1'},{'value':'2'}]
             SYNTAX         | x.json | {'a':1} {'b':2}
-            V2_RESPONSE    | x.json | [{'key':'/a','dir':true,'nodes':[]},{'key':'/b','value':'1'}]
+            V2_RESPONSE    | x.json | [{'key':'/a','dir':true},{'key':'/b','value':'1'}]
+            V2_RESPONSE    | x.json | [{'key':'/a','nodes':[{'key':'/a/c','value':'2'}]},{'key':'/b','value':'1'}]
             DBX_VERSION    | x.json | {'format':'dbx-etcd-bundle','version':2,'entries':[]}
             NESTED_DUMP    | x.json | {'Header':{},'Events':[{'kv':{'key':'L2E=','mod_revision':2}}]}
             NESTED_DUMP    | x.json | {'items':[{'key':'/a','value':'1'}]}
@@ -131,10 +135,28 @@ class ForeignDumpsTest {
                 .hasMessage("ETCDCTL_OUTPUT");
     }
 
+    /** The second word is base64 that starts like an encoded path. */
+    @ParameterizedTest
+    @ValueSource(strings = {"abc", "Lang"})
+    void settingsNamedKeyAndValueStayTwoKeys(String word) throws Exception {
+        assertThat(read("x.json", "{'key':'" + word + "','value':'def'}").entries())
+                .containsExactly(new FileEntry("key", word), new FileEntry("value", "def"));
+    }
+
     @Test
-    void settingsNamedKeyAndValueStayTwoKeys() throws Exception {
-        assertThat(read("x.json", "{'key':'abc','value':'def'}").entries())
-                .containsExactly(new FileEntry("key", "abc"), new FileEntry("value", "def"));
+    void recognizesEntriesWhoseKeysAreNotPaths() throws Exception {
+        String gateway = "{'key':'Zm9v','create_revision':'2','mod_revision':'2','version':'1','value':'YmFy'}";
+        assertThat(read("x.json", gateway).entries()).containsExactly(new FileEntry("foo", "bar"));
+        assertThat(read("x.json", "{'key':'a','value':'1'}\n{'key':'b','value':'2'}")
+                        .entries())
+                .containsExactly(new FileEntry("a", "1"), new FileEntry("b", "2"));
+    }
+
+    @Test
+    void listNamedKvsIsADumpOnlyIfItHasNoOtherItems() throws Exception {
+        assertThat(read("x.json", "{'kvs':[],'count':0}").entries()).isEmpty();
+        assertThat(read("x.json", "{'kvs':[{'host':'a'}]}").entries())
+                .containsExactly(new FileEntry("kvs/0/host", "a"));
     }
 
     @Test
@@ -173,6 +195,16 @@ class ForeignDumpsTest {
     }
 
     @Test
+    void skipsLeasedKeysOfDbx() throws Exception {
+        FileContents bundle = read("x.json", """
+                {'format':'dbx-etcd-bundle','version':1,'entries':[
+                 {'key':'/lock','value':'1','metadata':{'lease':'7','modRevision':'3'}},
+                 {'key':'/a','value':'2','metadata':{'lease':'0','modRevision':'4'}}]}""");
+        assertThat(bundle.entries()).containsExactly(new FileEntry("/a", "2"));
+        assertThat(bundle.losses().names()).isEqualTo(Map.of(Loss.LEASED, List.of("/lock")));
+    }
+
+    @Test
     void skipsLeasedKeysUnlessAsked() throws Exception {
         ImportSource dump = new ImportSource.Text("""
                 {"header":{"revision":3},"count":2,"kvs":[{"key":"L2FwcC9tb2Rl","value":"bGl2ZQ==","mod_revision":2},
@@ -198,6 +230,10 @@ class ForeignDumpsTest {
                         .names()
                         .toString())
                 .isEqualTo("{NO_VALUE=[b], FIELD=[note]}");
+        assertThat(read("x.json", "[{'key':'a','flags':42,'value':'MQ=='}]")
+                        .losses()
+                        .names())
+                .isEqualTo(Map.of(Loss.FIELD, List.of("flags")));
         assertThat(read("x.json", "{'kvs':[{'key':'L2E=','value':'MQ=='}],'more':true}")
                         .losses()
                         .names())

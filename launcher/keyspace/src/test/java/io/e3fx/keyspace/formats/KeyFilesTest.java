@@ -112,6 +112,13 @@ class KeyFilesTest {
     }
 
     @Test
+    void pastedTextStaysInOneCellAndUnchanged() {
+        assertThat(List.of("a b", "=1", "0123", "a\tb", "\"q\""))
+                .map(SpreadsheetText::pasted)
+                .containsExactly("a b", "'=1", "'0123", "\"a\tb\"", "\"\"\"q\"\"\"");
+    }
+
+    @Test
     void parsesEnvFileWithShellRules() throws Exception {
         String text = """
                 # settings

@@ -64,7 +64,7 @@ class SpooledFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"é\r\n", "a\r\r\nb", "😀\r", "\r\n\n"})
+    @ValueSource(strings = {"é\r\n", "a\r\r\nb", "😀\r", "\r\n\n", "a\r\r\r\r\r\r\r\n"})
     void streamedDecodingMatchesInMemoryDecodingAcrossBufferBoundaries(String part) throws Exception {
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
             byte[] bytes = ("\uFEFF" + part.repeat(20_000)).getBytes(charset);

@@ -81,10 +81,18 @@ class TextReadersTest {
     }
 
     @Test
+    void onlyAnOutermostEqualsSignRulesOutYaml() throws Exception {
+        assertThat(read("a=Error: x\nb=Error: y\n")).isEqualTo(Readings.only(TextFormat.ENV));
+        assertThat(read("url: a=b\nhashes:\n  YQ==: 1\n")).isEqualTo(Readings.only(TextFormat.YAML));
+    }
+
+    @Test
     void tableBelowOtherLinesIsNotCertain() throws Exception {
         assertThat(read("a='1\nkey,value\nb,2'\n").all())
                 .extracting(Readings.Reading::format)
                 .contains(TextFormat.ENV, TextFormat.CSV);
+        assertThat(read("a='1\nkey,value\nb,2'\n").differ()).isTrue();
+        assertThat(read("key,value\nb,2\n").differ()).isFalse();
     }
 
     @Test

@@ -26,6 +26,12 @@ class YamlFileTest {
     }
 
     @Test
+    void quotesMultiLineValuesThatNeedEscapes() throws Exception {
+        assertThat(yaml(new FileEntry("a", "x\u2028y\nz"), new FileEntry("b", "x\177\ny"), new FileEntry("c", "\r\nx")))
+                .isEqualTo("a: \"x\\u2028y\\nz\"\nb: \"x\\x7f\\ny\"\nc: \"\\r\\nx\"\n");
+    }
+
+    @Test
     void readsEveryBlockBack() throws Exception {
         List<String> parts = List.of("\n", "\n", "\n", " ", "\t", "x", "x", "#", "---", "...", "- ", ": ", "\u00a0");
         Random random = new Random(1);

@@ -86,6 +86,7 @@ class ExportListsTest {
         IntStream.range(0, FileLimits.MAX_LIST_KEYS).forEach(i -> entries.add(new FileEntry("b/" + i, "")));
         try (Export export = Exports.of(entries, FileFormat.YAML)) {
             assertThat(export.losses().names()).isEqualTo(Map.of(Loss.LIST_AS_MAPPING, List.of("b")));
+            assertThat(export.hasLists()).isTrue();
         }
     }
 }

@@ -79,6 +79,7 @@ class KeyFilesTest {
                 "sep=;\nkey;value;ttl\ncity;Zürich;\nport;0123;60,\n",
                 "key, value, ttl\ncity, \"Zürich\",\nport, 0123, 60\n",
                 "Our keys\n\nTTL\tKey\tValue\n\tcity\tZürich\n60.0\tport\t0123\n\n",
+                "key,value,ttl\ncity,Zürich\nport,0123,60\n",
                 "\"key\",\"value\",\"ttl\"\n\"city\",\"Zürich\",\"\"\n\"port\",\"0123\",6E+01\n"
             })
     void readsCsvDialects(String table) throws Exception {
@@ -434,6 +435,7 @@ class KeyFilesTest {
                 .containsExactly(new FileEntry("a", " 5\" disk "), new FileEntry("b", " \"x\"\r\n"));
         assertThat(read("t.csv", "key, value\na,1\nb,  2\nc, \" 3, 4\"\n").entries())
                 .containsExactly(new FileEntry("a", "1"), new FileEntry("b", " 2"), new FileEntry("c", " 3, 4"));
+        assertThat(read("t.csv", "key, value\n a, 1\n").entries()).containsExactly(new FileEntry(" a", "1"));
     }
 
     @Test

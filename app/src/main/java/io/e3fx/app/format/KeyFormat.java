@@ -27,6 +27,13 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
     private static final Pattern YAML_SECTION =
             Pattern.compile("(?m)^\\h*+[\\w.-]++[:\uFF1A]\\h*+\\R(?:\\h*+(?:#.*+)?\\R)*+(?:\\h|- )");
 
+    /** An entry as configuration has them. Headers and prose are capitalized, properties have dots, and logs have sentences. */
+    private static final Pattern YAML_SETTING = Pattern.compile("[a-z_][\\w-]*+: ++(?:[\"'\\[].*|\\S++\\h*+(?:#.*)?)");
+
+    /** An entry whose colon lacks its space, is followed by another outside quotes, or is missing. */
+    private static final Pattern WRONG_COLON =
+            Pattern.compile("(?m)^[a-z_][\\w-]*+(?::(?!//)\\S.*|: ++(?![\"'\\[{])[^#\\r\\n]*?:(?: .*)?|;? \\S++)$");
+
     /** Returns what a value in UTF-8 is as the {@link #stored} text. Binary data has no format. */
     public static String textOf(Bytes stored) {
         return stored.isText() ? stored.text() : "";
@@ -65,7 +72,7 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
         return found == Format.PLAIN && isMeantAsYaml(text) ? Format.YAML : found;
     }
 
-    /** Prose and HTTP headers have colons too, so this needs a section, or an error that is only a wrong character. */
+    /** Prose and HTTP headers have colons too, so this needs a section, or an error that is only a wrong colon or space. */
     private static boolean isMeantAsYaml(String text) {
         List<String> lines = text.lines()
                 .limit(MAX_SAMPLED_LINES)
@@ -78,11 +85,22 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
         if (!isMostlyYaml) {
             return false;
         }
-        if (YAML_SECTION.matcher(text).find()) {
+        if (YAML_SECTION.matcher(text).find() || areSettingsWithWrongColon(lines, text)) {
             return true;
         }
         String corrected = text.replace("\uFF1A", ": ").replace('\u00A0', ' ');
         return text.contains(": ") && Format.of(corrected) == Format.YAML;
+    }
+
+    /** Whether at least half of the sampled lines are settings, and the text is valid without its wrong colons. */
+    private static boolean areSettingsWithWrongColon(List<String> sample, String text) {
+        long settingCount =
+                sample.stream().filter(YAML_SETTING.asMatchPredicate()).count();
+        if (2 * settingCount < sample.size()) {
+            return false;
+        }
+        String rest = WRONG_COLON.matcher(text).replaceAll("");
+        return !rest.equals(text) && Formats.check(Format.YAML, rest) instanceof FormatCheck.Valid;
     }
 
     /**

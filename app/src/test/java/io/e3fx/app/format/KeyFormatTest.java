@@ -101,6 +101,60 @@ class KeyFormatTest {
         assertThat(warning(name, "", text)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "name: web~title: Note: read this~port: 8080~level: info",
+                "name: web: x~port: 8080~level: info",
+                "name:web~port: 8080~level: info",
+                "name: web~port: 8080~level:info~",
+                "name: web~port 8080~level: info",
+                "name: web~port; 8080~level: info",
+                "name: web~port: 8080:~level: info",
+                "name: web\r~port:8080\r~level: info\r~",
+                "---~# etcd~data-dir: /var/lib/etcd~listen-client-urls:http://a:2379~snapshot-count: 10000 # see: docs",
+                "title: \"Go: a tour\"~summary: It's short: read it~tags: [go, web]~author: Ann Lee~draft: false",
+                "host:db~port: 5432~userName: shop~pool_size:8~ssl: true~timeout: 5s"
+            })
+    void asksAboutAWrongColonInFlatYaml(String lines) {
+        assertThat(warning("a", "", lines.replace('~', '\n'))).containsInstanceOf(ValueWarning.Broken.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 17, 299})
+    void asksAboutOneWrongColonAmongManyLines(int wrongLine) {
+        String text = IntStream.range(0, 300)
+                .mapToObj(i -> "key" + i + (i == wrongLine ? ": a: b\n" : ": a\n"))
+                .collect(Collectors.joining());
+        assertThat(warning("a", "", text)).containsInstanceOf(ValueWarning.Broken.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "User-agent: *~Disallow: /admin~Disallow:/tmp~Sitemap: https://example.org/map.xml",
+                "user-agent: *~disallow:/admin~allow: /~crawl-delay: 5",
+                "Host: example.org~Accept: */*~X-Note: a: b~Connection: close",
+                "host: example.org~accept: */*~content-length: 12",
+                "HTTP/2 200~server: nginx~content-length: 12~etag: \"a\"",
+                "db.host: db~db.port:5432~db.user: shop~app.title: Note: read this",
+                "host:db~port:5432~user:shop",
+                "host: db~port: 5432~user: shop~url=jdbc:postgresql://db/shop",
+                "INFO: started~WARN: slow~ERROR: dial tcp: refused",
+                "info: started~info: ready~error: dial tcp: refused",
+                "info: server started~warning: disk is slow~error: dial tcp: refused",
+                "Owner: Ann~Status: open~Note: see also: the wiki",
+                "owner: ann~status: open~ask her before you change this",
+                "owner: ann~status: open~https://wiki.example.org/shop",
+                "todo: rotate the keys~why: they are old~note: ask first: Ann",
+                "Package: shop~Version: 1:2.0~Description: shop: the server",
+                "root:x:0:0::/root:/bin/sh~shop:x:1000:1000::/home/shop:/bin/sh",
+                "name: web~port: 8080~title: {{ printf \"a: %s\" .B }}"
+            })
+    void doesNotTakeOtherLinesWithColonsForYaml(String lines) {
+        assertThat(warning("a", "", lines.replace('~', '\n'))).isEmpty();
+    }
+
     @Test
     void selectedFormatComesFirst() {
         TreePath key = TreePath.of("/a.json");

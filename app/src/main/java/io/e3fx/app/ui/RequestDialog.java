@@ -41,6 +41,7 @@ public abstract class RequestDialog {
     private final Node cancel;
     private boolean isDestructive;
     private boolean requiresButton;
+    private boolean isAsking;
     private Optional<ProductionFields> production = Optional.empty();
 
     /**
@@ -135,10 +136,22 @@ public abstract class RequestDialog {
         updateDefaultButton();
     }
 
+    /**
+     * Sets whether the dialog's message asks the user to confirm the action. If so, Enter does not run it, and the message
+     * takes the focus from the button or from production's word. Cancel does not get it, because that would drop the input.
+     */
+    protected final void setAsking(boolean asks) {
+        isAsking = asks;
+        updateDefaultButton();
+        if (asks && !Nodes.ownsFocus(content)) {
+            problem.requestFocus();
+        }
+    }
+
     /** On macOS, Enter goes to the default button even while Cancel has the focus. */
     private void updateDefaultButton() {
         boolean hasCancelFocus = cancel.equals(dialog.getDialogPane().getScene().getFocusOwner());
-        action.setDefaultButton(!isDestructive && !requiresButton && !hasCancelFocus);
+        action.setDefaultButton(!isDestructive && !requiresButton && !isAsking && !hasCancelFocus);
     }
 
     /** Marks the action as one that destroys data: the dialog never gives it the focus, and Enter does not run it. */

@@ -132,6 +132,26 @@ class FinishingTasksTest extends EditorWindow {
     }
 
     @Test
+    void enterAloneDoesNotCopyAnInvalidEdit() {
+        TestCluster destination = cluster;
+        connect();
+        cluster = kit.cluster();
+        put("/app/db", "{\"pool\":20}");
+        connect();
+        driver.reveal("/app/db");
+        driver.copyToOtherCluster();
+        driver.expect("the value", () -> driver.isUsable("#preview-value"));
+        replaceInPreview("20", "x");
+
+        driver.click("#dialog-action");
+        driver.press(KeyCode.ENTER);
+        assertThat(values(destination)).isEmpty();
+
+        driver.click("#dialog-action");
+        assertThat(values(destination)).containsOnlyKeys("/app/db");
+    }
+
+    @Test
     void previewOnProductionShowsSeveralLinesOfAValue() {
         connect();
         driver.choose(AppCommand.PRODUCTION);

@@ -135,6 +135,43 @@ class OneKeyTasksTest extends EditorWindow {
         assertThat(get(key)).contains("pool");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void enterAloneDoesNotWriteAnInvalidValue(boolean startsOnButton) {
+        connect();
+        driver.choose(AppCommand.NEW_KEY);
+        driver.enter("#new-path", "/a.json");
+        driver.press(KeyCode.TAB);
+        paste("{");
+        driver.click(startsOnButton ? "#dialog-action" : "#new-path");
+
+        driver.press(KeyCode.ENTER);
+        driver.press(KeyCode.ENTER);
+        assertThat(cluster.entries()).isEmpty();
+        assertThat(driver.shows("Write anyway")).isTrue();
+
+        for (int i = 0; i < 15 && !driver.hasFocus("#dialog-action"); i++) {
+            driver.press(KeyCode.TAB);
+        }
+        driver.press(KeyCode.SPACE);
+        assertThat(get("/a.json")).isEqualTo("{");
+    }
+
+    @Test
+    void enterCreatesTheKeyOnceItsValueIsValid() {
+        connect();
+        driver.choose(AppCommand.NEW_KEY);
+        driver.enter("#new-path", "/a.json");
+        driver.press(KeyCode.TAB);
+        paste("{");
+        driver.click("#dialog-action");
+
+        driver.enter("#new-path", "/a.txt");
+        driver.press(KeyCode.ENTER);
+
+        assertThat(get("/a.txt")).isEqualTo("{");
+    }
+
     @Test
     void saveChecksAgainstTheStoredFormat() {
         put("/config", "name: shop\nport: 80\n");

@@ -112,7 +112,7 @@ public final class NewNodeDialog extends RequestDialog {
             }
         });
 
-        value = new ValueField("new-value", context, action(), this::showError);
+        value = new ValueField("new-value", context, action(), this::showError, this::setAsking);
         scope().add(value::close);
         if (kind == Kind.KEY) {
             value.followName(path.textProperty());

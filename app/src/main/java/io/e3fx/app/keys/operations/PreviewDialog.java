@@ -323,7 +323,13 @@ public abstract class PreviewDialog extends RequestDialog {
 
     @Override
     protected final boolean validate() {
-        return !offersWrite.get() || pane.orElseThrow().mayWrite(this::showError);
+        return !offersWrite.get() || pane.orElseThrow().mayWrite(this::ask);
+    }
+
+    /** Each warning is given only once, so Enter stays off even after its message has gone. */
+    private void ask(String question) {
+        showError(question);
+        setAsking(true);
     }
 
     @Override

@@ -29,6 +29,7 @@ final class ValueField extends VBox implements AutoCloseable {
     private final Button action;
     private final String actionText;
     private final Consumer<String> showError;
+    private final Consumer<Boolean> setAsking;
     private boolean hasWarned;
     private Bytes initial = Bytes.EMPTY;
 
@@ -37,10 +38,12 @@ final class ValueField extends VBox implements AutoCloseable {
      *
      * @param action the button that writes the value
      * @param showError shows a message in the dialog, or hides it if it is empty
+     * @param setAsking tells the dialog whether its button would write despite a warning
      */
-    ValueField(String id, PageContext context, Button action, Consumer<String> showError) {
+    ValueField(String id, PageContext context, Button action, Consumer<String> showError, Consumer<Boolean> setAsking) {
         this.action = action;
         this.showError = showError;
+        this.setAsking = setAsking;
         actionText = action.getText();
         texts = context.texts();
         editor = new ValuePane(
@@ -108,6 +111,7 @@ final class ValueField extends VBox implements AutoCloseable {
             hasWarned = true;
             action.setText(texts.get("new.anyway"));
             showError.accept(describe(warning.get()));
+            setAsking.accept(true);
         }
         return warning.isEmpty();
     }
@@ -126,6 +130,7 @@ final class ValueField extends VBox implements AutoCloseable {
             showError.accept("");
         }
         hasWarned = false;
+        setAsking.accept(false);
         action.setText(actionText);
     }
 

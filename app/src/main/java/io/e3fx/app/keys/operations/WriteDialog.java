@@ -80,7 +80,7 @@ final class WriteDialog extends RequestDialog {
         recursive = ui.checkBox("recursive", false);
         key.setText(path.toString());
 
-        value = new ValueField("write-value", page.context(), action(), this::showError);
+        value = new ValueField("write-value", page.context(), action(), this::showError, this::setAsking);
         scope().add(value::close);
         value.followName(key.textProperty());
         askBeforeDropping(value::hasTypedValue, page.context().texts());

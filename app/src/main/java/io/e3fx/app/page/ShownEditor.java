@@ -37,6 +37,9 @@ public interface ShownEditor {
     /** Makes the bytes the draft of the displayed key. Returns false if it is another key, or cannot be edited. */
     boolean replaceDraft(TreePath key, Bytes draft);
 
+    /** Gives the displayed key's cursor and undo history to its new path. */
+    void keepPlace(TreePath from, TreePath to);
+
     /** Gives a renamed key's draft to its new path, and then runs the action. */
     void moveDraft(TreePath from, TreePath to, Runnable then);
 

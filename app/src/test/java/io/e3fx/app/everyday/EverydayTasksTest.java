@@ -78,6 +78,30 @@ class EverydayTasksTest extends EditorWindow {
     }
 
     @Test
+    void renameKeepsTheCursorAndTheUndoHistory() {
+        put("/app/host", "10.0.0.5");
+        connect();
+        goTo("/app/host");
+        focusEndOfValue();
+        driver.type("abc");
+
+        driver.press(KeyCode.SHIFT, KeyCode.F6);
+        enterNewName("host2");
+        driver.type("X");
+        assertThat(shownText()).isEqualTo("10.0.0.5abcX");
+        driver.press(KeyCode.SHORTCUT, KeyCode.Z);
+        driver.press(KeyCode.SHORTCUT, KeyCode.Z);
+        assertThat(shownText()).isEqualTo("10.0.0.5");
+
+        appendAndSave("1");
+        driver.press(KeyCode.SHIFT, KeyCode.F6);
+        enterNewName("host3");
+        driver.type("2");
+        driver.press(KeyCode.SHORTCUT, KeyCode.S);
+        assertShown("/app/host3", "10.0.0.512");
+    }
+
+    @Test
     void renameKeepsTheDraftAndALaterDeleteOffersRestore() {
         put("/app/host", "db");
         put("/app/port", "80");

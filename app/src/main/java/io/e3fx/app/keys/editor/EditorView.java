@@ -86,6 +86,8 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         value.finder().setEditRelease(this::endUnchangedEdit);
         model.setTypingFinisher(value::finishTyping);
         subscriptions.add(() -> model.setTypingFinisher(() -> {}));
+        model.setPlaceKeeper(value::copyPlace);
+        subscriptions.add(() -> model.setPlaceKeeper((_, _) -> {}));
         subscriptions.watch(model.openKeysProperty(), value.views()::retain);
         subscriptions.add(value.valueProperty().subscribe(this::typed));
         subscriptions.add(value.invalidInputProperty().subscribe(model::setSavingBlocked));

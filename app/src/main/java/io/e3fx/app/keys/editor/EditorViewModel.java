@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -58,6 +59,7 @@ public final class EditorViewModel implements ShownEditor {
     private boolean isSavingBlocked;
 
     private Runnable typingFinisher = () -> {};
+    private BiConsumer<TreePath, TreePath> placeKeeper = (_, _) -> {};
     private Charset charset = StandardCharsets.UTF_8;
     private Function<TreePath, Optional<Format>> formats = _ -> Optional.empty();
     private Predicate<TreePath> hasDraftInOtherPage = _ -> false;
@@ -185,6 +187,15 @@ public final class EditorViewModel implements ShownEditor {
     @Override
     public boolean isDrafted(TreePath key) {
         return draftKeys().contains(key) || hasDraftInOtherPage.test(key);
+    }
+
+    void setPlaceKeeper(BiConsumer<TreePath, TreePath> keeper) {
+        placeKeeper = keeper;
+    }
+
+    @Override
+    public void keepPlace(TreePath from, TreePath to) {
+        placeKeeper.accept(from, to);
     }
 
     /**

@@ -64,6 +64,9 @@ final class TransferResult {
                             : target.asPlainPath().parent());
             typing.replayIn(result);
         } else if (request.activity() == Activity.MOVE && request.isDestinationFullPath()) {
+            if (isKey && isSource(place.shown())) {
+                cluster.editor().keepPlace(place.shown().orElseThrow(), result);
+            }
             cluster.editor().draftKeys().stream()
                     .filter(key -> isKey && isSource(Optional.of(key)))
                     .findFirst()

@@ -199,6 +199,11 @@ public final class TextBuffer {
             return state.text();
         }
 
+        /** Returns this place with an undo history of its own. */
+        public Place copy() {
+            return new Place(state, scrollTop, history.copy());
+        }
+
         /** The number of characters that this holds in memory. */
         public long characters() {
             return text().length() + history.characters();

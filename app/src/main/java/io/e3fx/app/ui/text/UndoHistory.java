@@ -28,6 +28,14 @@ final class UndoHistory {
     private long characters;
     private boolean isClosed;
 
+    UndoHistory copy() {
+        UndoHistory copy = new UndoHistory();
+        copy.done.addAll(done);
+        copy.undone.addAll(undone);
+        copy.characters = characters;
+        return copy;
+    }
+
     long characters() {
         return characters;
     }

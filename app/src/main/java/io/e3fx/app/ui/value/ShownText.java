@@ -40,6 +40,12 @@ final class ShownText {
                 .isPresent();
     }
 
+    void copyPlace(TreePath from, TreePath to) {
+        loaded.filter(shown -> shown.key().equals(from))
+                .ifPresent(
+                        shown -> places.put(to, shown.display(), buffer.place().copy()));
+    }
+
     void blank() {
         leave();
         fill(() -> buffer.show(""));

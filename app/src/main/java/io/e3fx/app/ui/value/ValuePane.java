@@ -260,6 +260,11 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         model.show(key, value, modRevision);
     }
 
+    /** If {@code from} is shown, makes {@code to} open with its cursor, scroll position and undo history. */
+    public void copyPlace(TreePath from, TreePath to) {
+        model.copyPlace(from, to);
+    }
+
     /** Sets the stored value of the key that is shown next, so that a draft of it keeps its layout and format. */
     public void setBase(Bytes stored) {
         model.layout().setBase(stored);

@@ -141,6 +141,10 @@ final class ValueViewModel implements AutoCloseable {
         return text.buffer();
     }
 
+    void copyPlace(TreePath from, TreePath to) {
+        text.copyPlace(from, to);
+    }
+
     /** The underlying value, regardless of the display mode. */
     ReadOnlyObjectProperty<Bytes> valueProperty() {
         return value.getReadOnlyProperty();

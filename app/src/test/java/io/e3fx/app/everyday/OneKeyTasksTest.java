@@ -173,6 +173,19 @@ class OneKeyTasksTest extends EditorWindow {
     }
 
     @Test
+    void newKeyWritesALineNumberAsTheEditorDoes() {
+        connect();
+        driver.choose(AppCommand.NEW_KEY);
+        driver.enter("#new-path", "/a.json");
+        driver.press(KeyCode.TAB);
+        paste("[" + "\n".repeat(1000) + "x]");
+
+        driver.click("#dialog-action");
+
+        assertThat(driver.texts()).contains("Not written: invalid JSON at line 1001.");
+    }
+
+    @Test
     void saveChecksAgainstTheStoredFormat() {
         put("/config", "name: shop\nport: 80\n");
         connect();

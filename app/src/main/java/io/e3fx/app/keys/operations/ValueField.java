@@ -121,7 +121,7 @@ final class ValueField extends VBox implements AutoCloseable {
             case ValueWarning.LostBytes(int count) -> texts.get("banner.replaced.sentence", count);
             case ValueWarning.BrokenMessage _ -> texts.get("banner.protobuf.sentence");
             case ValueWarning.Broken(var format, var error) ->
-                texts.get("new.broken", texts.get("format." + format), error.line());
+                texts.get("new.broken", texts.get("format." + format), String.valueOf(error.line()));
         };
     }
 

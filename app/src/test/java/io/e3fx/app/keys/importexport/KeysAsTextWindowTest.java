@@ -11,7 +11,9 @@ import io.e3fx.app.page.CopyCommands.CopyAs;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.TextArea;
 import javafx.scene.input.Clipboard;
@@ -116,6 +118,27 @@ class KeysAsTextWindowTest extends KitWindow {
         driver.click("Create 1 key, overwrite 2 keys, delete 1 key");
         driver.expect("the list", () -> get("/shop/users/1/name").equals("carol"));
         assertThat(get("/shop/users/0/admin")).isEmpty();
+    }
+
+    @Test
+    void shortenedV2ListNamesTheItemThatStaysAndIsUndone() {
+        for (String name : List.of("0/name", "1/name", "1/_id", "2/name")) {
+            cluster.putV2("/shop/users/" + name, "old");
+        }
+        cluster.http("PUT", "/v2/keys/shop/users/2/tags?dir=true", "");
+        openDirectory(ApiVersion.V2);
+        paste("/shop:\n  users:\n    - name: bob\n");
+        driver.click("#differences-LIST");
+        driver.click("Overwrite 1 key, delete 2 keys");
+
+        driver.expect("what stayed", () -> driver.showsToast("/shop/users/1: The directory still has hidden keys"));
+        assertThat(cluster.http("GET", "/v2/keys/shop/users", "")).doesNotContain("/shop/users/2");
+
+        driver.choose(ChangesTool.UNDO);
+        driver.expect("the old list", () -> {
+            String list = cluster.http("GET", "/v2/keys/shop/users?recursive=true", "");
+            return Stream.of("1/name", "2/name", "2/tags").allMatch(list::contains) && !list.contains("bob");
+        });
     }
 
     @ParameterizedTest

@@ -41,9 +41,15 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
      *
      * @param mayOmit tests whether the file may have omitted a key, so that the key's absence does not prove that the
      *     source cluster lacked it
+     * @param emptyDirectories the file's empty mappings and lists, which an import to v2 skips
      */
     public record Wanted(
-            Subtree subtree, Predicate<TreePath> mayOmit, FileLists lists, Set<Key> unexpanded, Losses losses) {}
+            Subtree subtree,
+            Predicate<TreePath> mayOmit,
+            FileLists lists,
+            List<Key> emptyDirectories,
+            Set<Key> unexpanded,
+            Losses losses) {}
 
     /**
      * Maps the entries of a file to keys in this cluster.
@@ -78,6 +84,7 @@ public record KeyNaming(boolean hasTextPaths, char separator) {
                 Subtree.of(keys),
                 mayOmit(contents, placement, top),
                 new FileLists(placement.keys(contents.lists()), separator),
+                placement.emptyDirectories(contents.losses()),
                 placement.unexpanded(contents.losses()),
                 losses.losses());
     }

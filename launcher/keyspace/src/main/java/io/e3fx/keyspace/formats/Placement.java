@@ -6,6 +6,7 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.FileContents.Naming;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The rule that turns a name in a file and a prefix into a key, and {@linkplain #name its inverse}. Immutable.
@@ -104,6 +105,13 @@ record Placement(Bytes prefix, char separator, Naming naming, boolean doublesSep
 
     List<Key> keys(List<Bytes> names) {
         return names.stream().map(name -> new Key(key(name))).toList();
+    }
+
+    List<Key> emptyDirectories(Losses losses) {
+        return keys(Stream.of(Loss.EMPTY_DIRECTORY, Loss.EMPTY_LIST)
+                .flatMap(loss -> losses.names().getOrDefault(loss, List.of()).stream())
+                .map(Bytes::of)
+                .toList());
     }
 
     Set<Key> unexpanded(Losses losses) {

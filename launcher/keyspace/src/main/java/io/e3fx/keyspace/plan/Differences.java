@@ -99,9 +99,14 @@ public final class Differences implements AutoCloseable {
         return new Differences(this, plan.withEdits(edits), listRows);
     }
 
-    /** Ties together the rows of each list that has keys only at the destination. Blocks. */
-    public Differences withLists(FileLists lists) {
-        return lists.isEmpty() ? this : new Differences(this, plan, ListRows.of(this, lists));
+    /**
+     * Ties together the rows of each list that has keys only at the destination. Blocks.
+     *
+     * @param directoryDeletes those of the v2 directories in the lists that the file lacks. Each is sent only if its list
+     *     is replaced.
+     */
+    public Differences withLists(FileLists lists, List<Write> directoryDeletes) {
+        return lists.isEmpty() ? this : new Differences(this, plan, ListRows.of(this, lists, directoryDeletes));
     }
 
     public ListRows listRows() {

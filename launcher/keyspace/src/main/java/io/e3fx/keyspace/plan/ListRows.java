@@ -3,6 +3,7 @@ package io.e3fx.keyspace.plan;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
+import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.formats.FileLists;
 import io.e3fx.keyspace.plan.KeyDifference.Kind;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ public final class ListRows {
     }
 
     /** Blocks. */
-    static ListRows of(Differences differences, FileLists lists) {
+    static ListRows of(Differences differences, FileLists lists, List<Write> directoryDeletes) {
         List<Bytes> prefixes = List.copyOf(withLeftovers(differences, lists));
         if (prefixes.isEmpty()) {
             return NONE;
@@ -70,12 +71,16 @@ public final class ListRows {
                 blockedLists.set(list);
             }
         }
+        Map<Bytes, List<Write>> deletesByList = directoryDeletes.stream()
+                .collect(Collectors.groupingBy(
+                        delete -> lists.prefixOf(delete.key()).orElseThrow()));
         List<ReplacedList> replaced = IntStream.range(0, prefixes.size())
                 .mapToObj(list -> new ReplacedList(
                         prefixes.get(list),
                         modRevisions[list],
                         keptKeys.getOrDefault(list, List.of()),
-                        addedKeys.getOrDefault(list, List.of())))
+                        addedKeys.getOrDefault(list, List.of()),
+                        deletesByList.getOrDefault(prefixes.get(list), List.of())))
                 .toList();
         return new ListRows(replaced, listOfRow, rows, blockedLists);
     }

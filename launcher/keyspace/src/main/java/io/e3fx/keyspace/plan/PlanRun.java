@@ -27,6 +27,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Applies the puts of a plan and then its deletes. Each key gets one group of writes: a put of the target and, for a
@@ -231,7 +232,10 @@ public record PlanRun(Destination destination, Plan plan, OperationLimits limits
     }
 
     private void deleteWithoutTransactions(MutationTask task) {
-        List<Group> groups = plan.deletes().stream().map(Group::of).toList();
+        Stream<Write> directories = plan.replacedLists().stream().flatMap(list -> list.directoryDeletes().stream());
+        List<Group> groups = Stream.concat(plan.deletes().stream(), directories)
+                .map(Group::of)
+                .toList();
         if (groups.isEmpty()) {
             return;
         }

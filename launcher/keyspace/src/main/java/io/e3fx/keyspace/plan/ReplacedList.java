@@ -6,6 +6,7 @@ import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Scan;
+import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.destination.Destination;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,11 +21,14 @@ import java.util.stream.Stream;
  * @param modRevision that of the newest key that the preview has seen in it
  * @param keptKeys those that the preview has seen in it, and that the file has too
  * @param addedKeys those that only the file has
+ * @param directoryDeletes remove the v2 directories in it that the file lacks, once they are empty
  */
-public record ReplacedList(Bytes prefix, long modRevision, List<Key> keptKeys, List<Key> addedKeys) {
+public record ReplacedList(
+        Bytes prefix, long modRevision, List<Key> keptKeys, List<Key> addedKeys, List<Write> directoryDeletes) {
     public ReplacedList {
         keptKeys = List.copyOf(keptKeys);
         addedKeys = List.copyOf(addedKeys);
+        directoryDeletes = List.copyOf(directoryDeletes);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.e3fx.keyspace.tree;
 
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.Key;
 import io.e3fx.client.TooLargeException;
 import io.e3fx.client.kv.BulkReads;
 import io.e3fx.client.kv.KeyEntry;
@@ -9,6 +10,7 @@ import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.kv.LeaseTime;
 import io.e3fx.client.kv.ReadBounds;
 import io.e3fx.client.kv.Revisions;
+import io.e3fx.client.kv.Write;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.Subtree;
@@ -42,6 +44,7 @@ import io.e3fx.keyspace.plan.Planner;
 import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import io.e3fx.keyspace.task.WrittenKeys;
+import io.e3fx.keyspace.v2.DirectoryWrites;
 import io.e3fx.keyspace.v2.HiddenKeys;
 import io.e3fx.keyspace.v2.V2Destination;
 import io.e3fx.keyspace.v2.V2Targets;
@@ -50,9 +53,11 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -87,6 +92,9 @@ public final class TreePlanner {
 
     /** The directory that a file is compared with, and the keys in it that the file may only have omitted. */
     private record Rest(TreePath top, Predicate<TreePath> mayOmit) {}
+
+    /** What a walk finds besides its keys. Only v2 stores directories. */
+    private record Walked(List<KeyRange> unreadable, List<Write> directoryDeletes) {}
 
     /** Why a key of a compacted change is not simply taken back. */
     public enum Doubt {
@@ -182,7 +190,7 @@ public final class TreePlanner {
     public Differences compareFile(SpooledFile file, Plan.Kind kind) throws EtcdException, InterruptedException {
         return DiskLists.fill(files -> {
             Differences found = new Differences(planImport(file, kind, files), file.losses(), file.traits());
-            return withLists(found, file.lists(), Optional.empty(), files);
+            return withLists(found, file.lists(), List.of(), Optional.empty(), files);
         });
     }
 
@@ -214,7 +222,7 @@ public final class TreePlanner {
                     Differences found =
                             new Differences(planImport(spooled, kind, files), spooled.losses(), spooled.traits());
                     Optional<Rest> rest = rest(scope, found, naming, directory, spooled::mayOmit);
-                    return withLists(found, spooled.lists(), rest, files);
+                    return withLists(found, spooled.lists(), List.of(), rest, files);
                 });
             }
         }
@@ -231,7 +239,7 @@ public final class TreePlanner {
                     contents.losses().plus(wanted.losses()),
                     new FileTraits(!contents.lists().isEmpty(), isRelative, source, wanted.unexpanded()));
             Optional<Rest> rest = rest(scope, found, naming, directory, wanted.mayOmit());
-            return withLists(found, wanted.lists(), rest, files);
+            return withLists(found, wanted.lists(), wanted.emptyDirectories(), rest, files);
         });
     }
 
@@ -250,7 +258,8 @@ public final class TreePlanner {
     }
 
     /** Adds the keys that the file lacks: those in its lists, which it states in full, and those of the rest. */
-    private Differences withLists(Differences found, FileLists lists, Optional<Rest> rest, DiskLists files)
+    private Differences withLists(
+            Differences found, FileLists lists, List<Key> emptyDirectories, Optional<Rest> rest, DiskLists files)
             throws EtcdException, InterruptedException {
         BulkReads<?> bulk = keys.inBulk();
         List<Bytes> prefixes = ListCounts.withOtherKeys(bulk, lists, found.plan());
@@ -261,27 +270,40 @@ public final class TreePlanner {
         try (Spool<PlanItem<KeyEntry>> current = PlanItemCodec.newSpool()) {
             List<KeyRange> unreadable = new ArrayList<>();
             TreePlanner silent = withProgress(_ -> {});
-            bulk.map(
-                            prefixes,
-                            prefix -> silent.readIfPresent(Walk.below(TreePath.ofPrefix(prefix), true), row -> {
-                                if (isInList.test(row)) {
-                                    add(row, _ -> false, current);
-                                }
-                            }))
-                    .forEach(unreadable::addAll);
+            List<Walked> walks = bulk.map(
+                    prefixes,
+                    prefix -> silent.readIfPresent(Walk.below(TreePath.ofPrefix(prefix), true), row -> {
+                        if (isInList.test(row)) {
+                            add(row, _ -> false, current);
+                        }
+                    }));
+            walks.forEach(walked -> unreadable.addAll(walked.unreadable()));
             if (rest.isPresent()) {
                 unreadable.addAll(readIfPresent(Walk.subtree(rest.get().top()), row -> {
-                    if (!isInList.test(row)) {
-                        add(row, rest.get().mayOmit(), current);
-                    }
-                }));
+                            if (!isInList.test(row)) {
+                                add(row, rest.get().mayOmit(), current);
+                            }
+                        })
+                        .unreadable());
             }
             return found.withDestination(
                             current.entries().iterator(),
                             unreadable.stream().distinct().toList(),
                             files)
-                    .withLists(lists);
+                    .withLists(lists, deletesOfExtraDirectories(walks, lists, found.plan(), emptyDirectories));
         }
+    }
+
+    /** A program that lists a v2 directory would count an empty directory as an item. */
+    private static List<Write> deletesOfExtraDirectories(
+            List<Walked> walks, FileLists lists, Plan plan, List<Key> emptyDirectories) {
+        Set<Key> inFile = new HashSet<>(emptyDirectories);
+        emptyDirectories.stream().flatMap(DirectoryWrites::ancestors).forEach(inFile::add);
+        plan.targets().directories().forEach(directory -> inFile.add(directory.target()));
+        return walks.stream()
+                .flatMap(walked -> walked.directoryDeletes().stream())
+                .filter(delete -> lists.prefixOf(delete.key()).isPresent() && !inFile.contains(delete.key()))
+                .toList();
     }
 
     /** Compares a directory in the source keyspace with the target directory in this keyspace. */
@@ -415,7 +437,8 @@ public final class TreePlanner {
     private Differences withDestination(Differences found, Walk walk, Predicate<TreePath> mayOmit, DiskLists files)
             throws EtcdException, InterruptedException {
         try (Spool<PlanItem<KeyEntry>> current = PlanItemCodec.newSpool()) {
-            List<KeyRange> unreadable = readDestination(walk, row -> add(row, mayOmit, current));
+            List<KeyRange> unreadable =
+                    readDestination(walk, row -> add(row, mayOmit, current)).unreadable();
             return found.withDestination(current.entries().iterator(), unreadable, files);
         } catch (EtcdException failure) {
             if (!Planner.isMissing(failure)) {
@@ -431,28 +454,28 @@ public final class TreePlanner {
                 row.path().bytes(), 0, mayOmit.test(row.path()) ? key.blocked(Blocked.Reason.UNKNOWN_AT_SOURCE) : key);
     }
 
-    private List<KeyRange> readIfPresent(Walk walk, Consumer<KeyRow> sink) throws EtcdException, InterruptedException {
+    private Walked readIfPresent(Walk walk, Consumer<KeyRow> sink) throws EtcdException, InterruptedException {
         try {
             return readDestination(walk, sink);
         } catch (EtcdException failure) {
             if (!Planner.isMissing(failure)) {
                 throw failure;
             }
-            return List.of();
+            return new Walked(List.of(), List.of());
         }
     }
 
-    /** Streams the keys of a walk, which in v2 has one path, and returns the unreadable ranges. */
-    private List<KeyRange> readDestination(Walk walk, Consumer<KeyRow> sink)
-            throws EtcdException, InterruptedException {
+    /** Streams the keys of a walk, which in v2 has one path. */
+    private Walked readDestination(Walk walk, Consumer<KeyRow> sink) throws EtcdException, InterruptedException {
         if (keys.revisions().isPresent()) {
-            return new SelectionScan(walk, false, progress, (_, row) -> sink.accept(row))
+            List<KeyRange> unreadable = new SelectionScan(walk, false, progress, (_, row) -> sink.accept(row))
                     .read(keys)
                     .unreadable();
+            return new Walked(unreadable, List.of());
         }
         Subtree tree =
                 new SubtreeReads(keys, bounds, progress).read(walk.paths()).getFirst();
         tree.keys().forEach(sink);
-        return tree.unreadable();
+        return new Walked(tree.unreadable(), DirectoryWrites.deletesIn(tree));
     }
 }

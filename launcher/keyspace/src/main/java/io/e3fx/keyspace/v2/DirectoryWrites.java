@@ -12,13 +12,16 @@ import io.e3fx.client.kv.Write;
 import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.transport.FailureCause;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.DirectoryTree;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
+import io.e3fx.client.tree.Subtree;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.v2.DirectoryWrite;
 import io.e3fx.client.v2.ErrorCode;
 import io.e3fx.client.v2.V2Names;
 import io.e3fx.keyspace.task.TaskFailure;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,6 +49,14 @@ public final class DirectoryWrites {
     /** Returns the write that deletes a directory. It succeeds only if the directory is empty. */
     public static Optional<Write> delete(Stored node) {
         return path(node).map(DirectoryWrite.Delete::new);
+    }
+
+    /** Returns such a write for each directory that the subtree stores, except the root. */
+    public static List<Write> deletesIn(Subtree tree) {
+        return DirectoryTree.storedDirectories(tree)
+                .filter(directory -> !directory.path().isRoot())
+                .flatMap(directory -> delete(directory).stream())
+                .toList();
     }
 
     private static Optional<Key> path(Stored node) {

@@ -3,6 +3,7 @@ package io.e3fx.keyspace.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.ApiVersion;
+import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.client.tree.Walk;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -152,6 +154,33 @@ class ListModelTest {
 
         assertThat(report.failures()).singleElement().isInstanceOf(TaskFailure.ListChanged.class);
         assertThat(keys.value("/l/users/0/name")).contains("alice");
+    }
+
+    @Test
+    void deletesTheV2DirectoriesThatAReplacedListLacks() {
+        keys.use(ApiVersion.V2);
+        List.of("users/0/roles/0", "users/1/name", "users/1/roles/0", "same/0")
+                .forEach(name -> keys.put("/l/" + name, "a"));
+        List.of("users/0/tags", "users/1/tags", "users/2", "same/1").forEach(name -> keys.mkdir("/l/" + name));
+
+        TaskReport report = importText("{users: [{tags: {}}], same: [a]}", "/l", true, new Random(1), () -> {});
+
+        assertThat(report.isAllDone()).isTrue();
+        assertThat(keys.paths())
+                .containsExactly(
+                        "/l", "/l/same", "/l/same/0", "/l/same/1", "/l/users", "/l/users/0", "/l/users/0/tags");
+    }
+
+    @Test
+    void reportsARemovedV2ItemThatStaysForItsHiddenKeys() {
+        keys.use(ApiVersion.V2);
+        List.of("0/name", "1/name", "1/_id").forEach(name -> keys.put("/l/users/" + name, "a"));
+
+        TaskReport report = importText("users: [{name: bob}]", "/l", true, new Random(1), () -> {});
+
+        assertThat(report.failures()).containsExactly(new TaskFailure.HiddenKeysRemain(Key.of("/l/users/1")));
+        assertThat(keys.value("/l/users/1/_id")).contains("a");
+        assertThat(keys.value("/l/users/1/name")).isEmpty();
     }
 
     @ParameterizedTest

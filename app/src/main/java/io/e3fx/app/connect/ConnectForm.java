@@ -211,7 +211,7 @@ public record ConnectForm(
 
     /** Whether the form has a user name but no password. */
     public boolean lacksPassword() {
-        return !user().isBlank() && password().isEmpty();
+        return !user().isBlank() && Credentials.isMissing(password());
     }
 
     /**

@@ -12,6 +12,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PromptQueue;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.client.Credentials;
 import io.e3fx.icons.Icon;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,6 +70,10 @@ public final class ConnectPrompts {
                 .paragraph(form.password().isEmpty() ? missing : texts.get("accounts.SIGN_IN.rejected", form.user()))
                 .input(texts.get("connect.password"), password)
                 .add(keychain)
+                .require(
+                        password,
+                        () -> !Credentials.isMissing(password.getText()),
+                        texts.get("accounts.wrong.PASSWORD"))
                 .ask(
                         () -> connection
                                 .with(form.withPasswords(

@@ -215,6 +215,20 @@ class HomeConnectionsTest extends KitWindow {
     }
 
     @Test
+    void passwordPromptRejectsAnEmptyPassword() throws Throwable {
+        cluster.addUser("team", "/team/");
+        cluster.enableAuth();
+        startWith(orders("'user':'team'"));
+
+        driver.click("#connection-orders");
+        driver.expect("the prompt", () -> driver.isUsable("#ask-password"));
+        driver.press(KeyCode.ENTER);
+
+        driver.expect("the reason", () -> driver.shows("Enter a password.") && driver.isUsable("#ask-password"));
+        driver.press(KeyCode.ESCAPE);
+    }
+
+    @Test
     void mistypedPasswordKeepsTheChoiceToRememberIt() throws Throwable {
         cluster.addUser("team", "/team/");
         cluster.enableAuth();

@@ -24,6 +24,11 @@ public record Credentials(String user, String password, Optional<Path> passwordF
         }
     }
 
+    /** Whether a password that the user should have entered is missing. Whitespace is a valid password. */
+    public static boolean isMissing(String password) {
+        return password.isEmpty();
+    }
+
     /** Returns the {@code Authorization} header value for Basic authentication. */
     public String header() {
         byte[] pair = (user + ":" + password).getBytes(StandardCharsets.UTF_8);

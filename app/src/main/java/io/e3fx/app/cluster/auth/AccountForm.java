@@ -76,7 +76,7 @@ record AccountForm(
     }
 
     private Optional<Violation> validatePasswordPresent() {
-        return password.isEmpty() ? Optional.of(Violation.PASSWORD) : Optional.empty();
+        return Credentials.isMissing(password) ? Optional.of(Violation.PASSWORD) : Optional.empty();
     }
 
     private Optional<Violation> validatePassword() {

@@ -96,7 +96,11 @@ record PreviewLines(Texts texts, char separator, EncryptionKeys encryption, bool
         if (plan.lostBytesRows().get(row)) {
             notes.add(texts.get("plan.lostBytes.row"));
         }
-        Optional.ofNullable(preview.rowNotes().get(row)).ifPresent(notes::add);
+        // The notes of a restore are about the key's history. All others are about the value that the source proposed.
+        boolean isOutdated = plan.isEdited(row) && !plan.kind().isRestore();
+        Optional.ofNullable(preview.rowNotes().get(row))
+                .map(note -> isOutdated ? texts.get("differences.beforeEdit", note) : note)
+                .ifPresent(notes::add);
         return String.join(texts.get("differences.counts.between"), notes);
     }
 

@@ -99,6 +99,22 @@ class CertainReplaceTest extends EditorWindow {
         driver.expect("the second note", () -> note().contains("no longer valid XML"));
     }
 
+    @Test
+    void noteDoesNotDescribeAnEditedValue() {
+        put("/url", "pg://app:hunter2@db/shop");
+        connect();
+        replaceInResults("hunter2", "a@b");
+        driver.expect("the doubt", () -> note().startsWith("“@” may be misread"));
+
+        driver.click("Edit value");
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.type("pg://app:a%40b@db/shop");
+
+        driver.expect("the outdated doubt", () -> note().startsWith("before the edit: “@” may be misread"));
+        driver.click("Replace in 1 value");
+        assertThat(get("/url")).isEqualTo("pg://app:a%40b@db/shop");
+    }
+
     private String note() {
         return driver.usable("#differences-row")
                 .map(node -> ((Label) node).getText())

@@ -206,7 +206,7 @@ public final class UndoCommands implements UndoViewModel.Prompts {
 
     @Override
     public void showResult(Direction direction, JournalEntry entry, TaskReport report) {
-        String subject = entry.items().size() == 1 ? entry.label().subject() : texts.task(entry.label());
+        String subject = entry.items().size() == 1 ? onlyKey(entry, direction) : texts.task(entry.label());
         if (report.isAllDone()) {
             String done = page.text(direction == Direction.UNDO ? "changes.undone" : "changes.redone", subject);
             page.host()
@@ -218,6 +218,14 @@ public final class UndoCommands implements UndoViewModel.Prompts {
                     texts.task(new TaskLabel(direction == Direction.UNDO ? Activity.UNDO : Activity.REDO, subject));
             texts.showIncomplete(page.text("tasks.summary", task, texts.report(report)), report, page.host());
         }
+    }
+
+    /** The subject of a task, such as an import, may be a directory or a file even if it has changed only one key. */
+    private String onlyKey(JournalEntry entry, Direction direction) {
+        return entry.firstKeys(direction).stream()
+                .findFirst()
+                .map(texts::key)
+                .orElse(entry.label().subject());
     }
 
     /** An added key is not the subject, but what keeps its v2 directory. */

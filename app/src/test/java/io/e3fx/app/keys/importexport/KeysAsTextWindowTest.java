@@ -64,6 +64,21 @@ class KeysAsTextWindowTest extends KitWindow {
                 () -> get("/shop/host").equals("db-west") && get("port").isEmpty());
     }
 
+    @ParameterizedTest
+    @EnumSource(ApiVersion.class)
+    void undoAndRedoOfOnePastedPutNameItsKey(ApiVersion api) {
+        put("/shop/feature", "on");
+        cluster.putV2("/shop/feature", "on");
+        openDirectory(api);
+        paste("etcdctl put /shop/feature off");
+        driver.click("#dialog-action");
+
+        driver.choose(ChangesTool.UNDO);
+        driver.expect("the undo", () -> driver.showsToast("Undone: /shop/feature"));
+        driver.choose(ChangesTool.REDO);
+        driver.expect("the redo", () -> driver.showsToast("Redone: /shop/feature"));
+    }
+
     @Test
     void keyOfASkippedPutIsNotOfferedForDeletion() {
         put("/shop/a", "1");

@@ -102,6 +102,10 @@ final class ConnectionCommands implements ConnectionsView.Actions {
         return () -> editListeners.remove(listener);
     }
 
+    boolean isUserTyping() {
+        return prompts.isTyping();
+    }
+
     /** Stops all attempts and tunnels. */
     void close() {
         opener.cancelAll();

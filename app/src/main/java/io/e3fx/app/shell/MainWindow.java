@@ -204,7 +204,7 @@ public final class MainWindow implements AutoCloseable {
         RestingCaret caret = new RestingCaret();
         Ticker ticking = new Ticker(context.clock(), TICK, () -> {
             refreshLocalClusters();
-            workspace().ifPresent(Workspace::recover);
+            workspace().ifPresent(page -> page.recover(connections.isUserTyping()));
             status.show();
             caret.tick();
         });
@@ -213,7 +213,7 @@ public final class MainWindow implements AutoCloseable {
         // Notifications stop after a rollback until the page has recovered, so a minimized window recovers too.
         Ticker recovering = new Ticker(context.clock(), PollPace.HIDDEN, () -> {
             refreshLocalClusters();
-            workspace().ifPresent(Workspace::recover);
+            workspace().ifPresent(page -> page.recover(connections.isUserTyping()));
         });
         subscriptions.add(
                 stage.iconifiedProperty().subscribe(recovering::setPlaying).and(recovering::stop));

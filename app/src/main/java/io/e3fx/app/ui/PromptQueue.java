@@ -121,7 +121,8 @@ public final class PromptQueue implements AutoCloseable {
         return signIns.isEmpty() || signIns.getLast().contains(prompt.signIn());
     }
 
-    private boolean isTyping() {
+    /** Whether a dialog that opened now might receive keys that were meant for something else. */
+    public boolean isTyping() {
         return lastTyped
                 .filter(key -> Nodes.onScreen(key.target()).getValue())
                 .filter(key -> mailbox.scheduler().since(key.timeNanos()).compareTo(TYPING_PAUSE) < 0)

@@ -29,7 +29,7 @@ final class ConnectionRecovery {
     }
 
     /** Starts a recovery if the status requires one. Call this periodically, but only while the page is visible. */
-    void check(ConnectionStatus status) {
+    void check(ConnectionStatus status, boolean isUserTyping) {
         hasPrompted &= !status.isConnected();
         boolean isSplit = page.session().evidence().survey().isSplit();
         hasAskedForCluster &= isSplit;
@@ -42,7 +42,10 @@ final class ConnectionRecovery {
         }
         if (status.needsLogin() && !hasPrompted) {
             hasPrompted = true;
-            signIn.run();
+            // The dialog would take the keystrokes, also after a pause. The status line offers to sign in.
+            if (!isUserTyping) {
+                signIn.run();
+            }
         }
         status.rollback().ifPresent(this::reload);
     }

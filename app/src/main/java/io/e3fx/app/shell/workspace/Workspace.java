@@ -291,10 +291,10 @@ public final class Workspace extends BorderPane implements AutoCloseable {
      * Recovers a failed connection. Prompts for a password if a login is needed, and replaces this page if the cluster
      * was rolled back. Do not call this method from a status listener, because it may remove such listeners.
      */
-    public void recover() {
+    public void recover(boolean isUserTyping) {
         // Once its local cluster has started, a covered page gets the stored password without a prompt.
         if (!isCovered()) {
-            recovery.check(cluster.statusProperty().get());
+            recovery.check(cluster.statusProperty().get(), isUserTyping);
         }
     }
 

@@ -65,6 +65,33 @@ class AuthWindowTest extends KitWindow {
     }
 
     @Test
+    void changedPasswordDoesNotInterruptTyping() {
+        startDraftAsTeam();
+        cluster.changePassword("team", "rotated");
+
+        for (int second = 0; second < 30; second++) {
+            driver.type("x");
+            driver.advance(Duration.ofSeconds(1));
+        }
+        driver.advance(Duration.ofSeconds(10));
+
+        assertThat(driver.dialogs()).isEmpty();
+        driver.click("Sign in…");
+        driver.type("rotated\n");
+        driver.requireLive(ApiVersion.V3);
+        driver.click("#save");
+        driver.expect("every keystroke", () -> driver.value().contains("x".repeat(30)));
+    }
+
+    private void startDraftAsTeam() {
+        open(access(ApiVersion.V3).withCredentials(enableAuthWithUserTeam(), Accounts.UNKNOWN));
+        driver.reveal("/team/greeting");
+        driver.expect("the key is editable", () -> driver.isUsable("#edit"));
+        driver.robot().interact(() -> driver.workspace().run(AppCommand.EDIT));
+        driver.type("draft");
+    }
+
+    @Test
     void promptsForSignInWhenV2PasswordIsRejected() {
 
         cluster.http("PUT", "/v2/auth/users/root", "{\"user\":\"root\",\"password\":\"s3cret\"}");

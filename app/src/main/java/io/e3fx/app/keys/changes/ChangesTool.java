@@ -144,12 +144,6 @@ public final class ChangesTool implements Tool {
                                     "drafts.pending", editor.draftKeys().size()));
                         },
                         editor.draftKeysProperty());
-        page.scope().add(() -> {
-            if (!editor.draftKeys().isEmpty()) {
-                page.host()
-                        .toast(page.text("drafts.onClosing", editor.draftKeys().size()));
-            }
-        });
     }
 
     private Node draftsBar(CommandTable commands) {

@@ -270,7 +270,15 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
         shown().cluster().experiments().ifPresent(ExperimentsViewModel::cancel);
         keyspaces.close();
         pages.values().forEach(Workspace::close);
+        pages.values().forEach(this::reportKeptDrafts);
         histories.close();
+    }
+
+    private void reportKeptDrafts(Workspace closed) {
+        int draftCount = closed.editor().draftKeys().size();
+        if (draftCount > 0) {
+            host.toast(context.texts().get("drafts.onClosing", draftCount));
+        }
     }
 
     private void reportLostHistory() {

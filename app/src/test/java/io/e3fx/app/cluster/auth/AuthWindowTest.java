@@ -83,6 +83,22 @@ class AuthWindowTest extends KitWindow {
         driver.expect("every keystroke", () -> driver.value().contains("x".repeat(30)));
     }
 
+    @Test
+    void draftIsAnnouncedForLaterOnlyWhenItsTabCloses() {
+        startDraftAsTeam();
+        driver.advance(Duration.ofSeconds(5));
+        cluster.changePassword("team", "rotated");
+        driver.advance(Duration.ofSeconds(30));
+        driver.expect("the prompt", () -> driver.hasFocus("#accounts-password"));
+        driver.type("rotated\n");
+
+        driver.expect("the draft", () -> driver.showsToast("Restored your draft of /team/greeting"));
+        assertThat(driver.showsToast("when you reopen")).isFalse();
+
+        driver.click(".clusters > .tab-header-area .tab:selected .tab-close-button");
+        driver.expect("the notice", () -> driver.showsToast("1 draft will be restored when you reopen"));
+    }
+
     private void startDraftAsTeam() {
         open(access(ApiVersion.V3).withCredentials(enableAuthWithUserTeam(), Accounts.UNKNOWN));
         driver.reveal("/team/greeting");

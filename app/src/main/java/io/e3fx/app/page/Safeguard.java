@@ -53,6 +53,7 @@ public final class Safeguard {
     private final WriteGate gate;
     private final ReadOnlyBooleanWrapper isMarked = new ReadOnlyBooleanWrapper();
     private Runnable lock = () -> {};
+    private Runnable unlockTab = this::unlock;
 
     public Safeguard(ShownCluster cluster, Availability availability, PageContext context, PageHost host) {
 
@@ -115,6 +116,18 @@ public final class Safeguard {
     /** Sets the action that makes all pages of the tab read-only again. */
     public void setOnLock(Runnable action) {
         lock = action;
+    }
+
+    /** Sets the action that {@linkplain #unlock unlocks} all pages of the tab. */
+    public void setOnUnlock(Runnable action) {
+        unlockTab = action;
+    }
+
+    /** Allows changes on this page of a read-only connection. */
+    public void unlock() {
+        cluster.session().writeRule().allow();
+        isUnlocked.set(true);
+        availability.update();
     }
 
     /** Applies the connection's safeguards, which ends the effect of Allow changes on a read-only one. */
@@ -259,9 +272,7 @@ public final class Safeguard {
 
     private void allow() {
         if (isReadOnly.get()) {
-            cluster.session().writeRule().allow();
-            isUnlocked.set(true);
-            availability.update();
+            unlockTab.run();
             host.toast(text("readOnly.allowed"));
         } else {
             new Form(host.window(), Icon.WARNING, context.texts(), "readOnly.lift", address)

@@ -242,7 +242,6 @@ class SeveralTabsWindowTest extends EditorWindow {
         select(1);
         driver.choose(AppCommand.ALLOW_CHANGES);
         driver.switchTo(ApiVersion.V2);
-        driver.choose(AppCommand.ALLOW_CHANGES);
         driver.robot().interact(() -> wiring.window().window().setWidth(680));
         driver.settle();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
@@ -251,6 +250,24 @@ class SeveralTabsWindowTest extends EditorWindow {
 
         assertAllLocked();
         assertThat(driver.isUsable("#read-only")).isTrue();
+    }
+
+    @Test
+    void allowChangesUnlocksBothKeyspaces() {
+        cluster = kit.cluster();
+        open(access(ApiVersion.V3).with(WriteCaution.READ_ONLY));
+        driver.choose(AppCommand.ALLOW_CHANGES);
+        driver.switchTo(ApiVersion.V2);
+        assertThat(driver.isUsable("#read-only")).isFalse();
+
+        driver.click("#changes-allowed");
+        driver.click("#forbid-writing");
+        driver.choose(AppCommand.ALLOW_CHANGES);
+        driver.switchTo(ApiVersion.V3);
+
+        assertThat(driver.isUsable("#changes-allowed")).isTrue();
+        assertThat(driver.workspace().cluster().session().writeRule().allowsWrites())
+                .isTrue();
     }
 
     @Test

@@ -66,6 +66,7 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
     private final ObservableValue<Boolean> isOnScreen = Nodes.onScreen(this);
     private KeyCounts detected = KeyCounts.NONE;
     private boolean isV3Borrowed;
+    private boolean isUnlocked;
     private boolean isClosed;
 
     /** Connects to the cluster, and shows its v2 or v3 keyspace, as the connection settings specify. */
@@ -180,7 +181,14 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
 
     /** Changes the safeguards of both keyspaces without reconnecting, so that drafts, tasks and undo remain. */
     public void setCautions(Set<WriteCaution> cautions) {
+        isUnlocked = false;
         pages.values().forEach(page -> page.safeguard().setCautions(cautions));
+    }
+
+    /** Allows changes in both keyspaces of a read-only connection, also on pages that are created later. */
+    private void unlock() {
+        isUnlocked = true;
+        pages.values().forEach(page -> page.safeguard().unlock());
     }
 
     /** Pauses or resumes the health checks and the reads of the members' metrics. */
@@ -310,6 +318,10 @@ public final class ClusterPages extends StackPane implements AutoCloseable {
         Workspace page = Workspace.open(cluster, counts, settingsStore, host);
         page.visibleProperty().bind(holder.visibleProperty());
         page.safeguard().setOnLock(() -> setCautions(access().cautions()));
+        page.safeguard().setOnUnlock(this::unlock);
+        if (isUnlocked) {
+            page.safeguard().unlock();
+        }
         pages.put(access.api(), page);
         page.keys().counts().totalProperty().subscribe((_, _) -> showCounts());
         countIfVisible();

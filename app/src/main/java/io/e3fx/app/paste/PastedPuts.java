@@ -30,7 +30,11 @@ public final class PastedPuts {
     private record Value(String text, Line line) {}
 
     /** Where a put goes. The address is empty if it is this tab's. */
-    private record Target(String prompt, List<Word> route, String address) {}
+    private record Target(String prompt, List<Word> route, String address) {
+        boolean hasSameRouteAndAddress(Target other) {
+            return route.equals(other.route) && address.equals(other.address);
+        }
+    }
 
     private final boolean isV2;
     private final TabAddresses addresses;
@@ -40,6 +44,7 @@ public final class PastedPuts {
     private final Set<Target> targets = new HashSet<>();
     private final Set<String> otherPlaces = new LinkedHashSet<>();
     private int otherTargetLine = ScriptReader.NO_LINE;
+    private boolean differsOnlyInPrompt;
     private boolean hasOtherApi;
     private long expandedChars;
 
@@ -102,7 +107,8 @@ public final class PastedPuts {
                     .filter(_ -> !keys.isEmpty())
                     .map(taken -> texts.get("puts.default", String.valueOf(taken.line()), shorten(taken.variable())));
         }
-        String why = unfollowed == reader.unfollowedLine() ? "puts.unfollowed" : "puts.otherTarget";
+        String difference = differsOnlyInPrompt ? "puts.otherPrompt" : "puts.otherTarget";
+        String why = unfollowed == reader.unfollowedLine() ? "puts.unfollowed" : difference;
         return lines.stream()
                 .filter(line -> line.first() == unfollowed)
                 .findFirst()
@@ -119,11 +125,13 @@ public final class PastedPuts {
         hasOtherApi |= put.isV2() != isV2;
         boolean isWrapped = !put.route().isEmpty();
         boolean isOwn = !isWrapped && !addresses.lacksAny(put.address(), false);
-        if (!targets.add(new Target(line.prompt(), put.route(), isOwn ? "" : TabAddresses.normalize(put.address())))) {
+        Target target = new Target(line.prompt(), put.route(), isOwn ? "" : TabAddresses.normalize(put.address()));
+        if (!targets.add(target)) {
             return;
         }
         if (targets.size() == 2) {
             otherTargetLine = line.first();
+            differsOnlyInPrompt = targets.stream().allMatch(target::hasSameRouteAndAddress);
         }
         put.hops().stream().filter(hop -> !(hop instanceof Hop.Unknown)).forEach(hop -> otherPlaces.add(hop.label()));
         if (addresses.lacksAny(put.address(), isWrapped)) {

@@ -378,6 +378,16 @@ class PastedPutsTest {
     }
 
     @Test
+    void differentPromptIsNotCalledAnotherTarget() throws Exception {
+        var prompted = read("etcdctl put a 1\n$ etcdctl put b 2");
+        var elsewhere = read("etcdctl put a 1\n$ etcdctl --endpoints prod:2379 put b 2");
+
+        assertUnfollowed(prompted, 2);
+        assertThat(losses(prompted, Loss.UNFOLLOWED).getFirst()).contains("differs in its prompt");
+        assertThat(losses(elsewhere, Loss.UNFOLLOWED).getFirst()).contains("names another target");
+    }
+
+    @Test
     void namesOtherTargetsAndHidesPasswords() throws Exception {
         var found = read("""
                 ssh n1

@@ -80,6 +80,11 @@ public interface ClusterClient extends AutoCloseable {
     /** Returns the statistics of the responding member. Use {@link #via} to select one. */
     Reply<MemberStats> stats() throws EtcdException, InterruptedException;
 
+    /** Corrects the role in a member's {@link #stats}, if this API may misreport it. May send a request to that member. */
+    default Reply<MemberStats> withVerifiedRole(Reply<MemberStats> stats) throws InterruptedException {
+        return stats;
+    }
+
     /** Whether the API has a Status call, so that {@link #stats} lack the status only if the user may not call it. */
     default boolean hasStatusCall() {
         return false;

@@ -77,7 +77,8 @@ public record MemberPoller(ClusterClient client, Scheduler scheduler) {
         Instant start = scheduler.instant();
         // Poll with the Status call rather than MemberList, which a learner rejects.
         Reply<MemberStats> stats = client.via(address).stats();
-        return new Response(stats, Duration.between(start, scheduler.instant()));
+        Duration latency = Duration.between(start, scheduler.instant());
+        return new Response(client.withVerifiedRole(stats), latency);
     }
 
     /**

@@ -367,6 +367,29 @@ public final class V2Client implements ClusterClient {
         return failover.executeJson(Request.get("/v2/stats/self"), ClusterCodec::stats);
     }
 
+    /**
+     * After any change of its Raft state or leader, etcd reports {@code StateLeader} until it receives entries from a
+     * leader. A member without a quorum therefore always claims to lead. {@code /v2/members/leader} has the true state.
+     */
+    @Override
+    public Reply<MemberStats> withVerifiedRole(Reply<MemberStats> stats) throws InterruptedException {
+        MemberStats claim = stats.value();
+        if (claim.role() != MemberStats.Role.LEADER) {
+            return stats;
+        }
+        Optional<String> leaderId;
+        try {
+            leaderId = via(stats.endpoint()).leader().value().map(Member::id);
+        } catch (EtcdException _) {
+            // The member has just responded, and nothing contradicts its claim.
+            return stats;
+        }
+        MemberStats.Role role = leaderId.map(
+                        id -> id.equals(claim.id()) ? MemberStats.Role.LEADER : MemberStats.Role.FOLLOWER)
+                .orElse(MemberStats.Role.CANDIDATE);
+        return stats.map(_ -> new MemberStats(claim.id(), role, leaderId, claim.status()));
+    }
+
     /** Returns the version of the responding member. */
     public Reply<ServerVersion> version() throws EtcdException, InterruptedException {
         return failover.executeJson(Request.get("/version"), ClusterCodec::version);

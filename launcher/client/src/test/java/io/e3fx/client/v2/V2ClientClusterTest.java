@@ -8,12 +8,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.e3fx.client.FakeMember;
 import io.e3fx.client.UnavailableException;
 import io.e3fx.client.cluster.Member;
+import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.cluster.MemberStats;
+import io.e3fx.client.transport.Scheduler;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the cluster queries: members, leader, health and statistics. */
 @Timeout(30)
@@ -66,6 +70,34 @@ class V2ClientClusterTest {
                     .isEqualTo(new MemberStats("d2", MemberStats.Role.FOLLOWER, Optional.of("bd"), Optional.empty()));
             assertThat(client.via(second.endpoint()).stats().value())
                     .isEqualTo(new MemberStats("d2", MemberStats.Role.CANDIDATE, Optional.empty(), Optional.empty()));
+        }
+    }
+
+    /** The first case is what the only surviving follower of three responds in etcd 3.5.30. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                503 | {"message":"During election"}                          | CANDIDATE |
+                200 | {"id":"bd","name":"b","peerURLs":[],"clientURLs":[]} | FOLLOWER  | bd
+                200 | {"id":"d2","name":"d","peerURLs":[],"clientURLs":[]} | LEADER    | d2
+                404 | {"message":"Not found"}                                | LEADER    | d2
+                """)
+    void pollVerifiesClaimOfLeadership(int status, String leader, MemberStats.Role role, String leaderId)
+            throws Exception {
+        String claim = """
+            {"name":"d","id":"d2","state":"StateLeader","leaderInfo":{"leader":"d2"}}
+            """;
+        try (FakeMember member = new FakeMember((request, out) -> {
+                    if (request.line().contains("/v2/members/leader")) {
+                        FakeMember.write(out, status, "application/json", "", leader);
+                    } else {
+                        FakeMember.write(out, 200, "application/json", "", claim);
+                    }
+                });
+                V2Client client = client(member.endpoint())) {
+            MemberPoller poller = new MemberPoller(client, Scheduler.SYSTEM);
+
+            assertThat(poller.request(member.endpoint()).stats().value())
+                    .isEqualTo(new MemberStats("d2", role, Optional.ofNullable(leaderId), Optional.empty()));
         }
     }
 

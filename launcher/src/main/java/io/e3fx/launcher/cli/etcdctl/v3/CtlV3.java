@@ -40,8 +40,8 @@ public final class CtlV3 {
     private static final int INTERRUPTED = 130;
 
     private static final String NO_CLUSTER =
-            "No endpoints were specified: use --endpoints URL[,URL] or $ETCDCTL_ENDPOINTS, or"
-                    + " start a cluster with 'e3fx up'.";
+            "No endpoints were specified: use --endpoints URL[,URL] or $ETCDCTL_ENDPOINTS. For a local cluster,"
+                    + " 'e3fx up' starts one, and 'e3fx env' prints its variables.";
 
     private static final String API_LEVEL = "3.4";
 

@@ -133,8 +133,8 @@ public final class ConnectionOptions {
     Optional<String> advice(EtcdException e) {
         return configuredEndpoints().isPresent() || !CtlErrors.isConnectionFailure(e)
                 ? Optional.empty()
-                : Optional.of("No endpoints were specified: use -C URL[,URL] or $ETCDCTL_ENDPOINTS, or start a"
-                        + " cluster with 'e3fx up'.");
+                : Optional.of("No endpoints were specified: use -C URL[,URL] or $ETCDCTL_ENDPOINTS. For a local"
+                        + " cluster, 'e3fx up' starts one, and 'e3fx env --api 2' prints its variables.");
     }
 
     /**

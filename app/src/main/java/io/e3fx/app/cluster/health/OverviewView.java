@@ -9,12 +9,14 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.WrappingRow;
+import io.e3fx.client.ApiVersion;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
@@ -59,9 +61,7 @@ final class OverviewView extends BorderPane {
                     header.setRight(isNarrow ? null : actions);
                     header.setBottom(isNarrow ? actions : null);
                 });
-        Node restriction = maintenance
-                .map(MaintenanceView::restriction)
-                .orElseGet(() -> Nodes.paragraph(texts.get("maintenance.v2"), "remark"));
+        Node restriction = maintenance.map(MaintenanceView::restriction).orElseGet(() -> needsV3(page));
         ScrollPane scroll =
                 new ScrollPane(Nodes.column("overview-body", members, findings, verdict.checks(), restriction, lanes));
         scroll.setFitToWidth(true);
@@ -87,6 +87,17 @@ final class OverviewView extends BorderPane {
         Runnable showVerdict = () -> verdict.show(health.verdictProperty().get(), downtime.getValue());
         page.scope().onChange(showVerdict, health.verdictProperty(), downtime);
         health.findingsProperty().subscribe(findings::show);
+    }
+
+    /** Mentions the keyspace switch only while it is shown. */
+    private static Node needsV3(Page page) {
+        Label remark = Nodes.paragraph("", "remark");
+        page.scope()
+                .watch(
+                        page.counts(),
+                        counts -> remark.setText(
+                                page.text(counts.serves(ApiVersion.V3) ? "maintenance.v2.switch" : "maintenance.v2")));
+        return remark;
     }
 
     private static String report(VerdictView verdict, MembersView members, HealthViewModel health, Page page) {

@@ -37,7 +37,7 @@ class HealthWindowTest extends KitWindow {
         for (String next : List.of("#api-v3", "#api-v2", "#page-keys")) {
             driver.advance(Duration.ofSeconds(30));
             driver.expect("the checks", () -> driver.shows("6 checks passed"));
-            assertThat(driver.shows(Texts.load().get("maintenance.v2"))).isFalse();
+            assertThat(driver.showsPartly(Texts.load().get("maintenance.v2"))).isFalse();
             driver.click(next);
         }
         assertThat(driver.workspace().cluster().session().access().api()).isEqualTo(ApiVersion.V2);

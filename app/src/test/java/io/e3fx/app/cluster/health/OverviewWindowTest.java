@@ -94,6 +94,20 @@ class OverviewWindowTest extends KitWindow {
     }
 
     @Test
+    void doesNotMentionTheKeyspaceSwitchWhileItIsHidden() {
+        cluster = kit.cluster(3);
+        cluster.member("m2").kill();
+        cluster.member("m3").kill();
+        ConnectionSettings access = access(ApiVersion.V2);
+
+        driver.robot().interact(() -> wiring.window().openRemote(access));
+        driver.advance(Duration.ofSeconds(20));
+        driver.open("overview");
+
+        assertThat(driver.texts()).contains("Maintenance and membership changes need the v3 API.");
+    }
+
+    @Test
     void copiesTheVerdictTheFindingsAndAllMembers() {
         cluster = kit.cluster(3);
         connect();

@@ -200,7 +200,7 @@ final class OutageView {
                     shown.get().endpoint(),
                     Texts.number(shown.get().revision()));
             String title = now.lacksQuorum() ? "stale.memberData" : "stale.title";
-            return new Outage(tone, title, source + " " + message, Remedy.RETRY);
+            return new Outage(tone, title, message + " " + source, Remedy.RETRY);
         }
         if (now.lacksQuorum()) {
             return new Outage(tone, "stale.noQuorum", message, Remedy.MEMBER_DATA, Remedy.RETRY);

@@ -58,6 +58,9 @@ class HealthWindowTest extends KitWindow {
         assertThat(check.resultNow().failure()).contains(new ConnectionFinding.NoQuorum());
 
         driver.expect("the mark", () -> driver.showsPartly("at revision 2, and may be stale"));
+        assertThat(driver.showsPartly("repair the network. The keys are those of"))
+                .as("the cause comes first, because a narrow window cuts the text")
+                .isTrue();
         driver.reveal("/app/who");
         driver.expect("the value", () -> driver.value().equals("old"));
         driver.robot().interact(() -> driver.workspace().run(AppCommand.DELETE));

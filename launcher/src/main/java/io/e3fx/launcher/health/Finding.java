@@ -158,6 +158,19 @@ public sealed interface Finding {
     }
 
     /**
+     * No address is known for these members, and at least as many entered addresses do not respond. Which address
+     * belongs to which member is not known.
+     *
+     * @param isSuspect whether a peer reports one of them as disconnected
+     */
+    record EnteredAddressesSilent(List<String> members, List<String> addresses, boolean isSuspect) implements Finding {
+        @Override
+        public Severity severity() {
+            return isSuspect ? Severity.WARNING : Severity.UNCHECKED;
+        }
+    }
+
+    /**
      * These members have stopped responding at their known addresses. Their peers may still report them as connected,
      * because a connection to a frozen process stays open.
      */

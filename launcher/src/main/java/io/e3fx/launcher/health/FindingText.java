@@ -82,6 +82,8 @@ public record FindingText(String cause, Finding finding, String title, String re
                         list(members),
                         list(advertised),
                         texts.get(areRunning ? "health.unreachable.running" : "health.unreachable.unknown"));
+            case Finding.EnteredAddressesSilent(var members, var addresses, var _) ->
+                words.of("enteredSilent", list(members), list(addresses));
             case Finding.Unresponsive(var members) -> words.of("unresponsive", list(members));
             case Finding.AdvertisedUrlsUnreachable(var members, var entered, var advertised) ->
                 words.of("enteredOnly", list(members), list(entered), list(advertised));

@@ -50,6 +50,7 @@ public record Observations(
         List<Finding> findings = Stream.of(
                         quorum(),
                         proofs().findings(lacksQuorum()),
+                        silentAddresses(),
                         alarms(),
                         new SpaceFindings(cluster, facts)
                                 .findings(alarms(Alarm.Kind.NOSPACE).findAny().isPresent()),
@@ -159,10 +160,31 @@ public record Observations(
                 members -> new Finding.Unstarted(members, areLearners));
     }
 
+    private Stream<Finding> silentAddresses() {
+        List<String> addresses = proofs().silentAddresses();
+        List<String> members = membersAtSilentAddresses();
+        if (members.isEmpty()) {
+            return findingIfAny(addresses, silent -> new Finding.Unchecked(Check.ADDRESSES, silent));
+        }
+        boolean isSuspect = names(member -> member.route().report() == MemberRoute.Report.DISCONNECTED).stream()
+                .anyMatch(members::contains);
+        return Stream.of(new Finding.EnteredAddressesSilent(members, addresses, isSuspect));
+    }
+
+    /** Returns the members that may be down and have no known address, if a silent entered address is left for each. */
+    private List<String> membersAtSilentAddresses() {
+        List<String> members = unexplained(member -> member.observedState() == ObservedState.UNREACHABLE
+                && member.route().kind() == MemberRoute.Kind.AMBIGUOUS
+                && !member.route().report().isRunning());
+        return members.size() <= proofs().silentAddresses().size() ? members : List.of();
+    }
+
     private Stream<Finding> unreachable(MemberRoute.Kind route) {
+        List<String> reported = membersAtSilentAddresses();
         Predicate<ObservedMember> applies = member -> member.observedState() == ObservedState.UNREACHABLE
                 && !member.isUnresponsive()
                 && !causes.containsKey(member.name())
+                && !reported.contains(member.name())
                 && member.route().kind() == route;
         boolean areRunning = names(applies.and(member -> member.clientUrl().isPresent()
                         || !member.route().report().isRunning()))

@@ -109,8 +109,7 @@ record Proofs(ObservedCluster cluster, HealthHistory history, Evidence evidence,
                         survey().isSplit() ? Stream.of(new Finding.DifferentClusters(survey().clusters())) : leaders(),
                         lacksQuorum ? Stream.empty() : failedRequests(),
                         survey().isSplit() ? Stream.empty() : divergence().stream(),
-                        unknownErrors(),
-                        unidentified())
+                        unknownErrors())
                 .flatMap(Function.identity());
     }
 
@@ -160,16 +159,16 @@ record Proofs(ObservedCluster cluster, HealthHistory history, Evidence evidence,
     }
 
     /** Names the entered addresses that do not respond, unless another finding reports the member there. */
-    private Stream<Finding> unidentified() {
-        List<String> addresses = survey().unidentified().stream()
+    List<String> silentAddresses() {
+        if (cluster.upCount() == 0 || survey().isSplit()) {
+            return List.of();
+        }
+        return survey().unidentified().stream()
                 .filter(address -> cluster.members().stream()
                         .noneMatch(member -> member.route().advertised().contains(address.uri())
                                 || member.clientUrl().equals(Optional.of(address.uri()))))
                 .map(Endpoint::authority)
                 .toList();
-        return addresses.isEmpty() || cluster.upCount() == 0 || survey().isSplit()
-                ? Stream.empty()
-                : Stream.of(new Finding.Unchecked(Finding.Check.ADDRESSES, addresses));
     }
 
     private AddressSurvey survey() {

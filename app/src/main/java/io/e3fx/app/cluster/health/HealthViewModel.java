@@ -277,7 +277,8 @@ public final class HealthViewModel {
                     && quota.check() == Finding.Check.QUOTA
                     && metrics.members().containsAll(quota.members());
         }
-        return first instanceof Finding.Unreachable && second instanceof Finding.AdvertisedUrlsUnreachable;
+        boolean isUnreachable = first instanceof Finding.Unreachable || first instanceof Finding.EnteredAddressesSilent;
+        return isUnreachable && second instanceof Finding.AdvertisedUrlsUnreachable;
     }
 
     private Verdict withoutPlannedChanges(Verdict observed, Map<String, KnownCause> causes) {

@@ -190,7 +190,9 @@ public final class OverviewTool implements Tool {
         if (finding instanceof Finding.Unchecked unchecked) {
             return SETTINGS_CHECKS.contains(unchecked.check());
         }
-        return finding instanceof Finding.Unreachable || finding instanceof Finding.HandshakeFails;
+        return finding instanceof Finding.Unreachable
+                || finding instanceof Finding.EnteredAddressesSilent
+                || finding instanceof Finding.HandshakeFails;
     }
 
     private Node reclaim(CommandTable commands) {

@@ -94,6 +94,31 @@ class OverviewWindowTest extends KitWindow {
     }
 
     @Test
+    void doesNotAskForAddressesThatWereEntered() {
+        cluster = kit.cluster(3);
+        cluster.members().forEach(member -> member.listenAt(kit.freeEndpoint()));
+        ConnectionSettings access = ConnectionSettings.of(
+                        cluster.members().stream().map(TestMember::endpoint).toList())
+                .with(ApiVersion.V3)
+                .withEnvironment(kit.environment());
+        cluster.member("m1").kill();
+        cluster.member("m2").kill();
+
+        driver.robot().interact(() -> wiring.window().openRemote(access));
+        driver.advance(Duration.ofSeconds(20));
+        driver.open("overview");
+        driver.advance(Duration.ofSeconds(20));
+
+        String silent = cluster.member("m1").endpoint().authority() + ", "
+                + cluster.member("m2").endpoint().authority();
+        driver.click("Not reachable from here: m1, m2");
+        assertThat(driver.texts())
+                .contains("Not reachable from here: m1, m2")
+                .doesNotContain("Add addresses\u2026", "Not checked: " + silent)
+                .anyMatch(text -> text.startsWith("No member responds at " + silent + ". Start"));
+    }
+
+    @Test
     void doesNotMentionTheKeyspaceSwitchWhileItIsHidden() {
         cluster = kit.cluster(3);
         cluster.member("m2").kill();

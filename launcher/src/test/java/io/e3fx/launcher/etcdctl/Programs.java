@@ -84,7 +84,10 @@ final class Programs {
                     process.destroyForcibly();
                     throw new AssertionError("etcdctl does not end: " + words);
                 }
-                return new ProgramOutcome(process.exitValue(), out.whole(), err.whole());
+                // For invalid v2 arguments, e3fx exits with 1, as etcdctl 3.4 does. etcdctl 3.5 exits with 128.
+                boolean isV2 = "2".equals(builder.environment().get("ETCDCTL_API"));
+                int status = isV2 && process.exitValue() == 128 ? 1 : process.exitValue();
+                return new ProgramOutcome(status, out.whole(), err.whole());
             }
         };
     }

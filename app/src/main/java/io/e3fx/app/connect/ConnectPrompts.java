@@ -12,7 +12,6 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.PromptQueue;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Credentials;
 import io.e3fx.icons.Icon;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,9 +35,9 @@ public final class ConnectPrompts {
     private ConnectPrompts() {}
 
     /**
-     * Prompts for the password.
+     * Prompts for the password. It may be empty, because the cluster may no longer require one.
      *
-     * @param connection has a password only if the cluster has just rejected it
+     * @param isRejected whether the cluster has just rejected the connection's password
      * @param canRemember whether to offer the keychain
      * @param closed receives the connection with the password and the choice of where to store it, or empty if the user
      *     cancels
@@ -46,13 +45,14 @@ public final class ConnectPrompts {
     public static void askPassword(
             Window owner,
             Connection connection,
+            boolean isRejected,
             boolean canRemember,
             Texts texts,
             Consumer<Optional<Connection>> closed) {
         ConnectForm form = connection.form();
         boolean isSaved = !connection.name().isEmpty();
         // An unsaved connection has this choice only from the previous prompt.
-        boolean hasChoice = canRemember && (isSaved || !form.password().isEmpty());
+        boolean hasChoice = canRemember && (isSaved || isRejected);
         boolean usesKeychain = hasChoice && connection.secrets() == Connection.Secrets.KEYCHAIN;
         String missing = usesKeychain ? texts.get("connection.ask.missing") : "";
         PasswordField password = new PasswordField();
@@ -67,13 +67,9 @@ public final class ConnectPrompts {
                         isSaved ? connection.name() : form.user(),
                         form.user(),
                         form.withTunnel(form.addresses()))
-                .paragraph(form.password().isEmpty() ? missing : texts.get("accounts.SIGN_IN.rejected", form.user()))
+                .paragraph(isRejected ? texts.get("accounts.SIGN_IN.rejected", form.user()) : missing)
                 .input(texts.get("connect.password"), password)
                 .add(keychain)
-                .require(
-                        password,
-                        () -> !Credentials.isMissing(password.getText()),
-                        texts.get("accounts.wrong.PASSWORD"))
                 .ask(
                         () -> connection
                                 .with(form.withPasswords(

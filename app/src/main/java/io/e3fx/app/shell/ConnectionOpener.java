@@ -242,7 +242,7 @@ final class ConnectionOpener {
         private Subscription running = Subscription.EMPTY;
         private Optional<Subscription> signIn = Optional.empty();
         private boolean remembersPassword;
-        private String rejectedPassword = "";
+        private Optional<String> rejectedPassword = Optional.empty();
 
         Attempt(Request request, Mode mode) {
             this.connection = request.connection();
@@ -294,11 +294,12 @@ final class ConnectionOpener {
                         .orElse(Set.of(this))));
             }
             boolean canRemember = ownerOfPassword(found).isPresent();
-            ConnectPrompts.askPassword(host.window(), found, canRemember, context.texts(), reply -> {
-                remembersPassword = reply.filter(typed -> typed.secrets() == Connection.Secrets.KEYCHAIN)
-                        .isPresent();
-                reply.ifPresentOrElse(this::connect, this::cancel);
-            });
+            ConnectPrompts.askPassword(
+                    host.window(), found, rejectedPassword.isPresent(), canRemember, context.texts(), reply -> {
+                        remembersPassword = reply.filter(typed -> typed.secrets() == Connection.Secrets.KEYCHAIN)
+                                .isPresent();
+                        reply.ifPresentOrElse(this::connect, this::cancel);
+                    });
         }
 
         private void connect(Connection ready) {
@@ -391,7 +392,7 @@ final class ConnectionOpener {
                 ClusterAccounts.checkLogin(access);
                 return false;
             } catch (EtcdException failure) {
-                if (password.equals(rejectedPassword)) {
+                if (rejectedPassword.equals(Optional.of(password))) {
                     // It may be right, because v2 reports a missing permission like a wrong password.
                     return failure.needsLogin();
                 }
@@ -400,7 +401,7 @@ final class ConnectionOpener {
         }
 
         private void retry(Connection rejected) {
-            rejectedPassword = rejected.form().password();
+            rejectedPassword = Optional.of(rejected.form().password());
             if (mode == Mode.RESTORE || isAwaited.getAsBoolean()) {
                 ask(rejected);
             } else {

@@ -277,6 +277,7 @@ Are you sure you want to continue connecting (yes/no/[fingerprint])?""";
                         Window.getWindows().getFirst(),
                         Connection.of(ConnectForm.of("", '/')),
                         false,
+                        false,
                         Texts.load(),
                         result ->
                                 passwords.add(result.map(filled -> filled.form().password())));

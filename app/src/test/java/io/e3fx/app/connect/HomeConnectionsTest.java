@@ -215,7 +215,18 @@ class HomeConnectionsTest extends KitWindow {
     }
 
     @Test
-    void passwordPromptRejectsAnEmptyPassword() throws Throwable {
+    void emptyPasswordOpensClusterWithoutAuthentication() throws Throwable {
+        startWith(orders("'user':'team'"));
+
+        driver.click("#connection-orders");
+        driver.expect("the prompt", () -> driver.isUsable("#ask-password"));
+        driver.press(KeyCode.ENTER);
+
+        driver.requireLive(ApiVersion.V3);
+    }
+
+    @Test
+    void passwordPromptReportsThatAnEmptyPasswordWasRejected() throws Throwable {
         cluster.addUser("team", "/team/");
         cluster.enableAuth();
         startWith(orders("'user':'team'"));
@@ -224,7 +235,8 @@ class HomeConnectionsTest extends KitWindow {
         driver.expect("the prompt", () -> driver.isUsable("#ask-password"));
         driver.press(KeyCode.ENTER);
 
-        driver.expect("the reason", () -> driver.shows("Enter a password.") && driver.isUsable("#ask-password"));
+        String rejected = Texts.load().get("accounts.SIGN_IN.rejected", "team");
+        driver.expect("the reason", () -> driver.shows(rejected) && driver.isUsable("#ask-password"));
         driver.press(KeyCode.ESCAPE);
     }
 

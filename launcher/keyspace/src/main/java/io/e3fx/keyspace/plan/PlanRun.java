@@ -27,6 +27,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 
 /**
@@ -91,7 +92,9 @@ public record PlanRun(Destination destination, Plan plan, OperationLimits limits
         }
         Optional<TaskFailure> failure;
         try {
-            failure = list.findChange(destination).map(TaskFailure.ListChanged::new);
+            failure = list.findChange(destination, task).map(TaskFailure.ListChanged::new);
+        } catch (CancellationException _) {
+            return Optional.empty();
         } catch (EtcdException e) {
             failure = Optional.of(TaskFailure.rejected(new Key(list.prefix()), e));
         }

@@ -8,11 +8,13 @@ import io.e3fx.client.kv.KeyValues;
 import io.e3fx.client.kv.Scan;
 import io.e3fx.client.kv.Write;
 import io.e3fx.keyspace.destination.Destination;
+import io.e3fx.keyspace.task.MutationTask;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 
 /**
@@ -34,15 +36,25 @@ public record ReplacedList(
     /**
      * Returns a key that was written after the preview, and would become a field of another item. Returns the list's
      * prefix if a key was deleted that the new list needs. Blocks.
+     *
+     * @throws CancellationException if the task was stopped or cancelled
      */
-    Optional<Key> findChange(Destination destination) throws EtcdException, InterruptedException {
+    Optional<Key> findChange(Destination destination, MutationTask task) throws EtcdException, InterruptedException {
         KeyValues keys = destination.bulk().keys();
         List<Key> newer = new ArrayList<>();
         Set<Key> missing = new HashSet<>(keptKeys);
-        var _ = keys.scan(Scan.keysOnly(prefix, Bytes.EMPTY), entry -> {
-            missing.remove(entry.key());
-            if (newer.isEmpty() && entry.modRevision() > modRevision) {
-                newer.add(entry.key());
+        var _ = keys.scan(Scan.keysOnly(prefix, Bytes.EMPTY), new Scan.Sink<>() {
+            @Override
+            public void entry(KeyEntry entry) {
+                missing.remove(entry.key());
+                if (newer.isEmpty() && entry.modRevision() > modRevision) {
+                    newer.add(entry.key());
+                }
+            }
+
+            @Override
+            public void pageEnded(Scan.Page page) {
+                task.checkRunning();
             }
         });
         if (!newer.isEmpty()) {
@@ -52,6 +64,7 @@ public record ReplacedList(
                 .filter(key -> destination.isUnlisted(prefix, key))
                 .toList();
         for (Key key : unlisted) {
+            task.checkRunning();
             Optional<KeyEntry> entry = keys.get(key);
             if (entry.isEmpty()) {
                 continue;

@@ -23,6 +23,7 @@ import io.e3fx.keyspace.task.TaskReport;
 import io.e3fx.keyspace.tree.TreePlanner;
 import io.e3fx.keyspace.tree.TreePlanner.Scope;
 import io.e3fx.testkit.KitKeys;
+import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestKit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +62,7 @@ class ListModelTest {
     private final TestKit kit = new TestKit();
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
+    private final AtomicBoolean isCancelled = new AtomicBoolean();
 
     @ParameterizedTest
     @EnumSource
@@ -154,6 +158,25 @@ class ListModelTest {
 
         assertThat(report.failures()).singleElement().isInstanceOf(TaskFailure.ListChanged.class);
         assertThat(keys.value("/l/users/0/name")).contains("alice");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/l/users/0", "/l/users/0/_id"})
+    void cancelStopsTheCheckOfAV2List(String lastRead) {
+        keys.use(ApiVersion.V2);
+        List.of("0/_id", "1/_id", "2/name").forEach(name -> keys.put("/l/users/" + name, "a"));
+        Predicate<SentRequest> isLastRead = request -> request.target().endsWith(lastRead);
+
+        TaskReport report = importText(
+                "users: [{_id: 0}, {_id: 1}]",
+                "/l",
+                true,
+                new Random(1),
+                () -> keys.traffic().beforeNext(isLastRead, () -> isCancelled.set(true)));
+
+        assertThat(keys.traffic().takeRequests()).last().matches(isLastRead);
+        assertThat(report.end()).isEqualTo(TaskReport.End.CANCELLED);
+        assertThat(report.failures()).isEmpty();
     }
 
     @Test
@@ -279,7 +302,7 @@ class ListModelTest {
                         .run(new Job.Monitor() {
                             @Override
                             public boolean isCancelled() {
-                                return false;
+                                return isCancelled.get();
                             }
 
                             @Override

@@ -27,6 +27,11 @@ public record KeyCounts(Map<ApiVersion, Optional<KeyCount>> served) {
         return served.containsKey(api);
     }
 
+    /** Whether the cluster serves the API that has the maintenance calls. */
+    public boolean servesMaintenance() {
+        return serves(ApiVersion.V3);
+    }
+
     /** The number of keys of this API, if it is known. */
     public Optional<KeyCount> of(ApiVersion api) {
         return served.getOrDefault(api, Optional.empty());

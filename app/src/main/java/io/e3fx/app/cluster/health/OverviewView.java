@@ -9,7 +9,6 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.WrappingRow;
-import io.e3fx.client.ApiVersion;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -96,7 +95,7 @@ final class OverviewView extends BorderPane {
                 .watch(
                         page.counts(),
                         counts -> remark.setText(
-                                page.text(counts.serves(ApiVersion.V3) ? "maintenance.v2.switch" : "maintenance.v2")));
+                                page.text(counts.servesMaintenance() ? "maintenance.v2.switch" : "maintenance.v2")));
         return remark;
     }
 

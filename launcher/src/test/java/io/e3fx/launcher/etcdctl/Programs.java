@@ -84,12 +84,25 @@ final class Programs {
                     process.destroyForcibly();
                     throw new AssertionError("etcdctl does not end: " + words);
                 }
-                // For invalid v2 arguments, e3fx exits with 1, as etcdctl 3.4 does. etcdctl 3.5 exits with 128.
                 boolean isV2 = "2".equals(builder.environment().get("ETCDCTL_API"));
-                int status = isV2 && process.exitValue() == 128 ? 1 : process.exitValue();
-                return new ProgramOutcome(status, out.whole(), err.whole());
+                return asIn34(new ProgramOutcome(process.exitValue(), out.whole(), err.whole()), isV2);
             }
         };
+    }
+
+    /** Reverts what etcdctl 3.5 has changed, because e3fx keeps the output and exit statuses of 3.4. */
+    private static ProgramOutcome asIn34(ProgramOutcome outcome, boolean isV2) {
+        if (isV2 && outcome.status() == 128) {
+            return new ProgramOutcome(1, outcome.out(), outcome.err());
+        }
+        if (outcome.out().contains(" is healthy: successfully committed proposal")) {
+            return new ProgramOutcome(outcome.status(), "", outcome.out() + outcome.err());
+        }
+        String out = outcome.out()
+                .replace("\"response_put\"", "\"ResponsePut\"")
+                .replace("\"response_range\"", "\"ResponseRange\"")
+                .replace("\"response_delete_range\"", "\"ResponseDeleteRange\"");
+        return new ProgramOutcome(outcome.status(), out, outcome.err());
     }
 
     static ScriptPlayer.Running ours(List<String> words, Map<String, String> environment, String input) {

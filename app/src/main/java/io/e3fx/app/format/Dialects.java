@@ -29,7 +29,7 @@ final class Dialects {
     private static final Pattern PLACEHOLDER = Pattern.compile(
             "\\$?\\{\\{(?!\\s*+\"[^\"\\n]*+\"\\s*+:)[^\\n]{1,500}?}}"
                     + "|\\{%[^\\n]{1,500}?%}|%\\{[~ ][^{}\\n]{1,200}+}"
-                    + "|[$#]\\{(?:[^{}\\n]|\\{[^{}\\n]{0,200}+}){1,200}+}|<%[^\\n]{1,500}?%>|\\$[A-Za-z_]\\w*+|%\\(\\w++\\)[sd]|@[\\w.-]++@");
+                    + "|[$#]\\{(?:[^{}\\n]|\\{[^{}\\n]{0,200}+}){1,200}+}|<%[^\\n]{1,500}?%>|\\$[A-Za-z_]\\w*+|%\\(\\w++\\)[sd]|@[\\w.-]++@(?!\\w)");
 
     /** An unclosed string matches too, or each of its escaped quotes would start another search. */
     private static final String JSON_STRING = "(\"(?:[^\"\\\\\\n]++|\\\\.)*+\"?)";
@@ -40,21 +40,13 @@ final class Dialects {
 
     private Dialects() {}
 
-    /**
-     * Validates a text that is not valid in its strict format.
-     *
-     * @param stored the value that it replaces. If that is valid, its readers are not known to accept JSON with comments or
-     *     several lines of JSON, and its tags are data.
-     */
-    static FormatCheck recheck(Format format, String text, FormatCheck.Invalid strictError, String stored) {
-        boolean hasStatement = hasStatementOutsideStrings(format, text);
-        boolean needsStored = hasStatement || format == Format.JSON;
-        boolean isStoredValid = needsStored && Formats.check(format, stored) instanceof FormatCheck.Valid;
-        if (hasStatement && (!isStoredValid || countStatements(text) > countStatements(stored))) {
+    /** Validates a text that is not valid in its strict format. */
+    static FormatCheck recheck(Format format, String text, FormatCheck.Invalid strictError) {
+        if (hasStatementOutsideStrings(format, text)) {
             return NO_ERROR;
         }
         String masked = withoutPlaceholders(format, text);
-        if (format == Format.JSON && !isStoredValid) {
+        if (format == Format.JSON) {
             masked = withoutComments(masked);
             if (isJsonLines(masked)) {
                 return NO_ERROR;
@@ -80,10 +72,6 @@ final class Dialects {
                 .filter(token -> token.kind() == Token.Kind.STRING)
                 .forEach(token -> strings.set(token.from(), token.to()));
         return STATEMENT.matcher(text).results().anyMatch(tag -> !strings.get(tag.start()));
-    }
-
-    private static long countStatements(String text) {
-        return STATEMENT.matcher(text).results().count();
     }
 
     /** Equal placeholders get equal masks, so that a YAML key is repeated only if it was before. */

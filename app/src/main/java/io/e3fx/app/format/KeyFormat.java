@@ -46,6 +46,10 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
      */
     public Format detect(String text, Format typedAs) {
         Format own = Format.of(stored);
+        if (own == Format.JSON && ofExtension().equals(Optional.of(Format.YAML)) && !isParsed(own, text)) {
+            // JSON is YAML too, and an empty YAML file is often written as {}.
+            return Format.YAML;
+        }
         if (own != Format.PLAIN) {
             return own;
         }
@@ -104,8 +108,8 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
     }
 
     /**
-     * Validates a text in the key's format. A template is no error. Nor is JSON with comments, unless the stored value is strict
-     * JSON, which is all that its readers are known to accept.
+     * Validates a text in the key's format. A template or JSON with comments is no error, unless the stored value is strictly
+     * valid, which is all that its readers are known to accept.
      */
     public FormatCheck check(Format format, String text) {
         if (text.isBlank() && stored.isBlank()) {
@@ -115,7 +119,8 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
         if (!(strict instanceof FormatCheck.Invalid error)) {
             return strict;
         }
-        return Dialects.recheck(format, text, error, stored);
+        boolean isStoredStrict = !stored.isBlank() && isParsed(format, stored);
+        return isStoredStrict ? error : Dialects.recheck(format, text, error);
     }
 
     /** Returns the error of a text that is about to be written, unless the stored value has one that is as bad. */

@@ -36,7 +36,6 @@ class KeyFormatTest {
             a           | a: 1~b: 2                          | a: 1~b:~\u3000c: 2                        | YAML
             a           | a: 1~b:~- c                        | a: 1~b:~- c~ \u00a0- d                    | YAML
             a           | a: ${A}~b: 2                       | a: ${A}~b 2~c: 3                          | YAML
-            a.yaml      | {"a": 1}                           | a: 1~b: 2                                 | JSON
             a           | {"a": 1}                           | ``                                        | JSON
             a           | {"a": 1}                           | {"a": 1} // one                           | JSON
             a           | {"a": 1}                           | {{"a": 1}}                                | JSON
@@ -69,8 +68,6 @@ class KeyFormatTest {
             a.json | ``               | ``
             a      | ``               | User-agent: *~Disallow:
             a      | ``               | db.password:~cors.origins: *
-            a      | a: '{{ end }}'~b: 1 | a: '{{ end }}'~{{ if .B }}~b: 1~{{ end }}
-            a      | {"a": 1}         | {"a": {{ .A }}}
             """)
     void doesNotAskWithoutANewError(String name, String stored, String text) {
         assertThat(warning(name, stored.replace('~', '\n'), text.replace('~', '\n')))

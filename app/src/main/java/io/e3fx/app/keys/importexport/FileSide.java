@@ -30,6 +30,7 @@ import io.e3fx.keyspace.formats.InvalidFileException;
 import io.e3fx.keyspace.formats.KeyNaming;
 import io.e3fx.keyspace.formats.LeasedKeys;
 import io.e3fx.keyspace.formats.Loss;
+import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.formats.ReadOptions;
 import io.e3fx.keyspace.formats.Readings;
 import io.e3fx.keyspace.formats.SourceDirectory;
@@ -254,11 +255,11 @@ final class FileSide implements ComparisonSide {
 
     @Override
     public boolean mayFindDeletes(Preview preview) {
-        return isCertain(preview.differences(), lastReading);
+        return isCertain(preview.differences().losses(), lastReading);
     }
 
-    private static boolean isCertain(Differences differences, Optional<PasteReading> paste) {
-        return differences.losses().count(Loss.UNFOLLOWED) == 0
+    static boolean isCertain(Losses losses, Optional<PasteReading> paste) {
+        return losses.count(Loss.UNFOLLOWED) == 0
                 && paste.filter(PasteReading::isInDoubt).isEmpty();
     }
 
@@ -287,7 +288,7 @@ final class FileSide implements ComparisonSide {
                 Differences differences =
                         planner.withProgress(progress).compareFile(keys, reading, naming, directory, kind, scope);
                 BitSet doubtful = new BitSet();
-                doubtful.set(0, differences.plan().puts().size(), !isCertain(differences, paste));
+                doubtful.set(0, differences.plan().puts().size(), !isCertain(differences.losses(), paste));
                 Map<Integer, String> notes = paste.isPresent() ? noteVariables(differences) : Map.of();
                 notes.keySet().forEach(doubtful::set);
                 return new Preview(differences, paste.map(this::note).orElse(""), notes, doubtful);

@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.search;
 
 import io.e3fx.app.keys.operations.OperationCommands;
+import io.e3fx.app.keys.operations.Preview;
 import io.e3fx.app.keys.operations.PreviewDialog;
 import io.e3fx.app.page.Availability.Need;
 import io.e3fx.app.page.Page;
@@ -11,6 +12,7 @@ import io.e3fx.app.ui.value.Replacement;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
+import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.task.KeyTally;
 import io.e3fx.keyspace.task.TaskLabel;
@@ -39,6 +41,8 @@ final class ReplaceDialog extends PreviewDialog {
     private final TextField by = new TextField();
     private final CheckBox wholeWord;
     private final CheckBox includesAll = new CheckBox();
+    private final CheckBox includesOtherCase = new CheckBox();
+    private Optional<ReplacedValues> lastRead = Optional.empty();
 
     /** Creates the dialog. Without a selected key, it takes all results. */
     ReplaceDialog(
@@ -65,17 +69,18 @@ final class ReplaceDialog extends PreviewDialog {
         wholeWord = ui.checkBox("wholeWord", false);
         includesAll.setText(ui.text("all", all.size(), selected.size()));
         Nodes.show(ui.id("all", includesAll), selected.size() < all.size());
+        Nodes.show(ui.id("otherCase", includesOtherCase), false);
         String found = ui.texts()
                 .join(
-                        ui.text("found." + input.caseRule(), input.text()),
+                        ui.text("found", input.text()),
                         input.kind() == TimedPattern.Kind.EXPRESSION ? ui.text("groups") : "");
-        FlowPane options = new FlowPane(wholeWord, includesAll, Nodes.label(found, "remark"));
+        FlowPane options = new FlowPane(wholeWord, includesAll, includesOtherCase, Nodes.label(found, "remark"));
         options.getStyleClass().add("preview-groups");
         addToForm(field(page.text("find.replacement"), ui.id("by", by)), options);
         widenForTable();
         denyWhen(page.availability().denial(Need.PUT));
         by.textProperty().subscribe((_, _) -> outdate());
-        Stream.of(wholeWord, includesAll).forEach(box -> box.setOnAction(_ -> preview()));
+        Stream.of(wholeWord, includesAll, includesOtherCase).forEach(box -> box.setOnAction(_ -> preview()));
     }
 
     private static List<TreePath> keys(List<Hit> hits) {
@@ -101,10 +106,21 @@ final class ReplaceDialog extends PreviewDialog {
                 .map(key -> new ReplacedValues.Value(key.key(), charsets.apply(key), obstacle(key)))
                 .toList();
         KeyAccess keys = page.cluster().access();
-        Replacement replacement =
-                new Replacement(input.text(), input.caseRule(), input.kind(), by.getText(), wholeWord.isSelected());
+        TimedPattern.Case caseRule =
+                includesOtherCase.isSelected() ? TimedPattern.Case.IGNORED : TimedPattern.Case.EXACT;
+        ReplacedValues replaced = new ReplacedValues(
+                new Replacement(input.text(), caseRule, input.kind(), by.getText(), wholeWord.isSelected()), ui);
+        lastRead = Optional.of(replaced);
         Instant now = page.context().clock().instant();
-        read(progress -> new ReplacedValues(replacement, ui).read(keys, values, now, progress));
+        read(progress -> replaced.read(keys, values, now, progress));
+    }
+
+    @Override
+    protected boolean onRead(Preview preview, RestoreHazards hazards) {
+        int count = lastRead.orElseThrow().otherCaseCount();
+        includesOtherCase.setText(ui.text("otherCase", count));
+        Nodes.show(includesOtherCase, count > 0 || includesOtherCase.isSelected());
+        return false;
     }
 
     private Optional<String> obstacle(TreePath key) {

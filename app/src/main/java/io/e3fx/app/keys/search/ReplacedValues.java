@@ -5,6 +5,7 @@ import io.e3fx.app.format.Excerpts;
 import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.keys.operations.Preview;
 import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.app.ui.value.Replacement;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
@@ -43,6 +44,7 @@ final class ReplacedValues {
     private final Controls ui;
     private final Map<Integer, String> notes = new HashMap<>();
     private final BitSet doubtful = new BitSet();
+    private int otherCaseCount;
 
     ReplacedValues(Replacement replacement, Controls ui) {
         this.replacement = replacement;
@@ -70,19 +72,32 @@ final class ReplacedValues {
         });
     }
 
+    /** The number of matches that differ from the query in their case, once the keys have been read. */
+    int otherCaseCount() {
+        return otherCaseCount;
+    }
+
     private PlanItem<KeyEntry> put(int row, Value value, Optional<KeyEntry> current) {
         if (value.obstacle().isPresent() || current.isEmpty()) {
             return omit(row, value, value.obstacle().orElse(ui.text("missing")));
         }
         KeyEntry entry = current.get();
         Bytes before = entry.value().orElse(Bytes.EMPTY);
+        int inOtherCase = replacement.countInOtherCase(before, value.charset());
+        otherCaseCount += inOtherCase;
+        boolean keepsOtherCase = inOtherCase > 0 && replacement.caseRule() == TimedPattern.Case.EXACT;
         return switch (replacement.in(before, value.charset())) {
             case Replacement.Result.Invalid(String message) -> omit(row, value, ui.text("invalid", message));
+            case Replacement.Result.Unchanged(var reason)
+            when reason == Replacement.Reason.NO_MATCH && keepsOtherCase -> omit(row, value, ui.text("onlyOtherCase"));
             case Replacement.Result.Unchanged(var reason) -> omit(row, value, ui.text("reason." + reason));
             case Replacement.Result.Replaced replaced -> {
                 List<String> doubts = doubts(before, value.charset(), replaced);
                 doubtful.set(row, !doubts.isEmpty());
                 doubts.add(ui.text("replacements", replaced.count()));
+                if (keepsOtherCase) {
+                    doubts.add(ui.text("keptOtherCase", inOtherCase));
+                }
                 notes.put(row, String.join(ui.texts().get("differences.counts.between"), doubts));
                 yield PlanItem.inPlace(entry.withValue(replaced.value())).takenBy(entry);
             }
@@ -96,7 +111,7 @@ final class ReplacedValues {
     }
 
     /** Returns why the new value may not be what the user means. */
-    private List<String> doubts(Bytes before, Charset charset, Replacement.Result.Replaced replaced) {
+    List<String> doubts(Bytes before, Charset charset, Replacement.Result.Replaced replaced) {
         List<String> doubts = new ArrayList<>();
         int inWords = replaced.count() - replacement.countWholeWords(before, charset);
         if (inWords > 0) {

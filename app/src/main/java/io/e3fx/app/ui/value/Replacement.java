@@ -76,6 +76,18 @@ public record Replacement(
                 : 0;
     }
 
+    /** Counts the further matches that ignoring the case would find. */
+    public int countInOtherCase(Bytes value, Charset charset) {
+        return Math.max(
+                0, count(TimedPattern.Case.IGNORED, value, charset) - count(TimedPattern.Case.EXACT, value, charset));
+    }
+
+    private int count(TimedPattern.Case rule, Bytes value, Charset charset) {
+        // Deleting changes every match, also one that already is the new text.
+        Result deleted = new Replacement(query, rule, kind, "", isWholeWord).in(value, charset);
+        return deleted instanceof Result.Replaced done ? done.count() : 0;
+    }
+
     /** Returns why a program may not read the new text literally; empty if that is certain. May take seconds. */
     public List<Doubt> doubts(Bytes before, Charset charset, Result.Replaced replaced) {
         String old = EncodedText.toUtf8(before, charset).text();

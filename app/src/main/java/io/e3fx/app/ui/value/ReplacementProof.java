@@ -24,7 +24,8 @@ import java.util.regex.Pattern;
  * <p>A value that is only the match needs no proof, and gets the editor's syntax check. Otherwise, JSON, XML and YAML
  * are parsed before and after: the structure must be the same, and each string must be the old one with the literal
  * replacement. In any other text, the new text may have only letters, digits, {@code .-_} and the characters of the old text.
- * Outside a URL and an unquoted {@code name=value}, it may also have spaces between words, and visible characters outside ASCII.
+ * In a sentence, it may also have spaces between words, and visible characters outside ASCII. Full-width characters without
+ * Chinese text are a doubt in any value.
  */
 final class ReplacementProof {
 
@@ -35,8 +36,19 @@ final class ReplacementProof {
 
     private static final Pattern GROUP_REFERENCE = Pattern.compile("(?<!\\\\)\\$");
 
-    /** Matches a text that ends inside a URL, or inside the unquoted value of {@code name=value}. */
-    private static final Pattern URL_OR_UNQUOTED = Pattern.compile("(://\\S*+|=[ \\t]*+(?![\"'])[^\\n]*+)\\z");
+    private static final String OPTION = "(?<!\\S)--?[A-Za-z]";
+
+    private static final Pattern COMMAND_LINE = Pattern.compile(OPTION);
+
+    /** Matches a text that ends inside a URL, a path or an address, an unquoted {@code name=value}, or a command line. */
+    private static final Pattern SYNTAX_BEFORE = Pattern.compile(
+            "(://\\S*+|[/\\\\@][\\p{L}\\d_.-]*+|[.:][\\w-]++|=[ \\t]*+(?![\"'])[^\\n]*+|" + OPTION + "[^\\n]*+)\\z");
+
+    /** Matches the rest of a path, an address or a directive. */
+    private static final Pattern SYNTAX_AFTER = Pattern.compile("[\\w-]*+([/@;]|[.:]\\w)");
+
+    /** What a Chinese input method types for the keys of ASCII. */
+    private static final Pattern FULL_WIDTH = Pattern.compile("[\\u3000-\\u3002\\uFF01-\\uFF5E]");
 
     private static final int MAX_CONTEXT_CHARS = 1_000;
 
@@ -45,8 +57,9 @@ final class ReplacementProof {
      *
      * @param rest the old text without its matches
      * @param special the characters of the new text that need proof
+     * @param mistyped its full-width characters that belong to no Chinese text
      */
-    private record Literal(String text, int count, String rest, List<String> special) {}
+    private record Literal(String text, int count, String rest, List<String> special, List<String> mistyped) {}
 
     private static final class TimeoutException extends RuntimeException {}
 
@@ -70,6 +83,9 @@ final class ReplacementProof {
     }
 
     private List<Doubt> doubts(String before, String after, Literal literal) {
+        if (!literal.mistyped().isEmpty()) {
+            return List.of(new Doubt.Characters(literal.mistyped()));
+        }
         if (isOnlyMatch(literal)) {
             return ValueWarning.Broken.of(before, after).stream()
                     .<Doubt>map(broken -> new Doubt.Broken(broken.format()))
@@ -148,8 +164,9 @@ final class ReplacementProof {
 
     /** A string with punctuation, such as a URL, has a reader of its own, so the rule applies to it as to a value. */
     private boolean isProvenInside(String old, Literal expected) {
-        boolean isAmongWords =
-                !isExpression && expected.rest().strip().codePoints().allMatch(c -> c == ' ' || isInWord(c));
+        boolean isAmongWords = !isExpression
+                && expected.rest().strip().codePoints().allMatch(c -> c == ' ' || isInWord(c))
+                && !COMMAND_LINE.matcher(expected.rest()).find();
         if (expected.special().isEmpty() || isAmongWords) {
             return true;
         }
@@ -183,6 +200,7 @@ final class ReplacementProof {
         StringBuilder replaced = new StringBuilder();
         StringBuilder rest = new StringBuilder();
         Set<String> special = new LinkedHashSet<>();
+        Set<String> mistyped = new LinkedHashSet<>();
         int count = 0;
         int copiedTo = 0;
         while (matcher.find()) {
@@ -192,9 +210,19 @@ final class ReplacementProof {
             String old = isExpression ? text.substring(matcher.start(), matcher.end()) : replacement.query();
             String added = matcher.unescapedReplacement(template);
             replaced.append(text, copiedTo, matcher.start());
+            boolean isChinese =
+                    endsInIdeograph(replaced) || (old + added).codePoints().anyMatch(Character::isIdeographic);
             for (int c : added.codePoints().toArray()) {
-                if (old.indexOf(c) < 0 && needsProof(c, added, replaced)) {
-                    special.add(Character.toString(c));
+                String character = Character.toString(c);
+                if (!old.contains(character)
+                        && !isInWord(c)
+                        && !(fitsSentence(c, added) && isInSentence(replaced, text, matcher.end()))) {
+                    special.add(character);
+                }
+                if (!old.contains(character)
+                        && !isChinese
+                        && FULL_WIDTH.matcher(character).matches()) {
+                    mistyped.add(character);
                 }
                 replaced.appendCodePoint(c);
             }
@@ -203,23 +231,29 @@ final class ReplacementProof {
             count++;
         }
         String tail = text.substring(copiedTo);
-        return new Literal(replaced + tail, count, rest + tail, List.copyOf(special));
+        return new Literal(replaced + tail, count, rest + tail, List.copyOf(special), List.copyOf(mistyped));
     }
 
     private static boolean isInWord(int c) {
         return Character.isAlphabetic(c) || Character.isDigit(c) || ".-_".indexOf(c) >= 0;
     }
 
-    /** Judges a character of the new text, which follows {@code before}. */
-    private static boolean needsProof(int c, String added, StringBuilder before) {
-        if (isInWord(c)) {
+    private static boolean endsInIdeograph(StringBuilder text) {
+        return !text.isEmpty() && Character.isIdeographic(text.codePointBefore(text.length()));
+    }
+
+    private static boolean fitsSentence(int c, String added) {
+        return c == ' ' ? added.strip().equals(added) : c > '~' && !Excerpts.isInvisible(c);
+    }
+
+    /** Judges the place between {@code before} and the offset {@code end} of the old text. */
+    private static boolean isInSentence(StringBuilder before, String text, int end) {
+        if (SYNTAX_AFTER.matcher(text).region(end, text.length()).lookingAt()) {
             return false;
         }
-        boolean isProse = c == ' ' ? added.strip().equals(added) : c > '~' && !Excerpts.isInvisible(c);
-        return !isProse
-                || URL_OR_UNQUOTED
-                        .matcher(before)
-                        .region(Math.max(0, before.length() - MAX_CONTEXT_CHARS), before.length())
-                        .find();
+        return !SYNTAX_BEFORE
+                .matcher(before)
+                .region(Math.max(0, before.length() - MAX_CONTEXT_CHARS), before.length())
+                .find();
     }
 }

@@ -44,6 +44,37 @@ class CertainReplaceTest extends EditorWindow {
     }
 
     @Test
+    void matchesInAnotherCaseAreCountedAndKept() {
+        previewLogLevels();
+        assertThat(driver.shows("1 replacement, 1 in another case not replaced"))
+                .isTrue();
+        assertThat(driver.shows("It matches only in another case")).isTrue();
+        assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
+        driver.click("Replace in 1 value");
+
+        assertThat(get("/env")).isEqualTo("DEBUG=false\nLEVEL=info\n");
+        assertThat(get("/level")).isEqualTo("Debug");
+    }
+
+    @Test
+    void oneClickIncludesTheMatchesInAnotherCase() {
+        previewLogLevels();
+        driver.click("Include 2 matches in another case");
+        driver.click("Replace in 2 values");
+
+        assertThat(get("/env")).isEqualTo("info=false\nLEVEL=info\n");
+        assertThat(get("/level")).isEqualTo("info");
+    }
+
+    private void previewLogLevels() {
+        put("/env", "DEBUG=false\nLEVEL=debug\n");
+        put("/level", "Debug");
+        connect();
+        replaceInResults("debug", "info");
+        driver.expect("the count", () -> driver.shows("Include 2 matches in another case"));
+    }
+
+    @Test
     void replaceSelectsNoProtobufMessage() {
         put("/binary", "B\u0007a-sync!");
         put("/printable", "B\tsemi-sync");

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -52,6 +53,12 @@ public final class TextReaders {
 
     private static final List<TextFormat> FILE_FORMATS =
             Stream.of(TextFormat.values()).filter(format -> format != COMMANDS).toList();
+
+    /** A value of properties with what TOML, INI and HOCON read as a comment, or as a string and the end of its line. */
+    private static final Pattern OTHER_SYNTAX = Pattern.compile("\\s#|^([\"']).*\\1(\\s*+([;#]|//)|\\s++$)");
+
+    /** A value of .env with an escape that Java writes into properties. */
+    private static final Pattern JAVA_ESCAPE = Pattern.compile("\\\\([:=]|u\\p{XDigit}{4})");
 
     private final String content;
     private final TextFile text;
@@ -135,7 +142,10 @@ public final class TextReaders {
         return List.copyOf(formats);
     }
 
-    /** Where .env and properties differ, upper-case variables are .env, and dotted names are properties. */
+    /**
+     * Where .env and properties differ, upper-case variables are .env, and dotted names are properties, unless a value has
+     * the syntax of another format.
+     */
     private List<TextFormat> decideByNames(List<TextFormat> claimed) {
         boolean isEnv = claimed.contains(ENV);
         // One wrong quote does not turn a .env file into properties, which would keep all its quotes and comments.
@@ -146,10 +156,15 @@ public final class TextReaders {
         ReadAttempt env = as(ENV);
         ReadAttempt properties = as(PROPERTIES);
         if (!agree(env, properties)) {
-            if (properties.differsOnlyIn(name -> name.contains("."), env)) {
+            boolean hasOtherSyntax =
+                    properties.reports(Loss.QUOTES) || properties.hasValue(_ -> true, OTHER_SYNTAX.asPredicate());
+            if (!hasOtherSyntax && properties.differsOnlyIn(name -> name.contains("."), env)) {
                 return List.of(PROPERTIES);
             }
-            if ((isEnv ? env : properties).differsOnlyIn(EnvFile::isUpperCaseVariable, isEnv ? properties : env)) {
+            boolean hasJavaEscape = env.hasValue(_ -> true, JAVA_ESCAPE.asPredicate());
+            if (!hasJavaEscape
+                    && (isEnv ? env : properties)
+                            .differsOnlyIn(EnvFile::isUpperCaseVariable, isEnv ? properties : env)) {
                 return List.of(ENV);
             }
         }

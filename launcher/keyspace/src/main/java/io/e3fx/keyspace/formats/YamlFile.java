@@ -79,7 +79,10 @@ final class YamlFile implements FormatDefinition {
      */
     @Override
     public Claim claim(Sample sample) {
-        if (sample.content().strip().lines().count() == 1 || !sample.keys().givesKeys()) {
+        // One line with a colon is more often a remark than a setting, unless it is only a name and a word.
+        String content = sample.content().strip();
+        boolean isRemark = content.lines().count() == 1 && !content.matches("[\\w.-]++: ++\\S++");
+        if (isRemark || !sample.keys().givesKeys()) {
             return Claim.NONE;
         }
         // A nested name may be anything, such as a URL or base64.

@@ -29,10 +29,13 @@ public record Part(Kind kind, String text) {
         REMARK
     }
 
-    /** Whether a parser reads the other part in the place of this one as it is spelled. A string must stay a string. */
+    /**
+     * Whether a parser reads the other part in the place of this one as it is spelled. A string must stay a string,
+     * and only a setting that already has a spelling such as {@code yes} or {@code 0644} may get another.
+     */
     public boolean mayBecome(Part other) {
         return switch (other.kind) {
-            case CONVERTED_SCALAR -> equals(other);
+            case CONVERTED_SCALAR -> kind == other.kind && text.isEmpty() == other.text.isEmpty();
             case STRING, OTHER_SCALAR ->
                 kind == other.kind || kind == Kind.OTHER_SCALAR || kind == Kind.CONVERTED_SCALAR;
             case DOCUMENT, MAPPING, SEQUENCE, ELEMENT, END, ATTRIBUTE, ANCHOR, ALIAS, TAG, ENTITY, REMARK ->

@@ -1,0 +1,35 @@
+package io.e3fx.app.keys.search;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.e3fx.app.ValueCases;
+import io.e3fx.app.ValueCases.Outcome;
+import io.e3fx.app.ui.Controls;
+import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.text.TimedPattern;
+import io.e3fx.app.ui.value.Replacement;
+import io.e3fx.client.Bytes;
+import io.e3fx.json.JsonObject;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+class ReplaceCasesTest {
+
+    @TestFactory
+    List<DynamicTest> decidesAsTheTableSays() throws IOException {
+        return ValueCases.of("replace", ReplaceCasesTest::replace);
+    }
+
+    private static Outcome replace(JsonObject input) {
+        Replacement replacement = new Replacement(
+                input.text("find"), TimedPattern.Case.EXACT, TimedPattern.Kind.WORDS, input.text("by"), false);
+        Bytes value = Bytes.of(input.text("value"));
+        if (!(replacement.in(value, UTF_8) instanceof Replacement.Result.Replaced replaced)) {
+            return Outcome.ASK;
+        }
+        ReplacedValues preview = new ReplacedValues(replacement, new Controls(Texts.load(), "replaceFound"));
+        return preview.doubts(value, UTF_8, replaced).isEmpty() ? Outcome.WRITE : Outcome.ASK;
+    }
+}

@@ -176,7 +176,7 @@ public final class ConnectDialog extends RequestDialog {
     }
 
     private void showInvalid(ConnectForm.InvalidFieldException e) {
-        showError(texts.get("connect.wrong." + e.field(), String.valueOf(e.getMessage())));
+        showError(e.describe(texts));
     }
 
     /**

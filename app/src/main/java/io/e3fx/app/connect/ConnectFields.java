@@ -73,8 +73,8 @@ final class ConnectFields extends VBox {
     /** Creates the fields. {@code onCommand} receives a command pasted as the address, and {@code onLogin} one pasted as the SSH host. */
     ConnectFields(Texts texts, Consumer<String> onCommand, Consumer<String> onLogin) {
         ui = new Controls(texts, "connect");
-        address = new AddressField(onCommand);
-        ssh = new AddressField(onLogin);
+        address = AddressField.ofClientUrls(onCommand);
+        ssh = AddressField.ofSshHost(onLogin);
         readOnly = ui.id(WriteCaution.READ_ONLY.name(), ui.checkBox("caution.READ_ONLY", false));
         location = ui.choice("location", List.of(ConnectForm.Location.values()));
         presets = ui.named("fill", new MenuButton(), Styles.SMALL);
@@ -176,7 +176,7 @@ final class ConnectFields extends VBox {
     }
 
     void completeAddresses() {
-        String completed = BareHosts.withPort(address.getText(), storedAddresses);
+        String completed = BareHosts.withPort(PastedAddresses.read(address.getText()), storedAddresses);
         if (!completed.equals(address.getText())) {
             address.setText(completed);
             address.end();

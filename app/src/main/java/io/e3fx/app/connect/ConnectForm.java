@@ -12,11 +12,12 @@ import io.e3fx.app.ssh.SshHost;
 import io.e3fx.app.ssh.TunnelException;
 import io.e3fx.app.ssh.Tunnels;
 import io.e3fx.app.ui.HomeDirectory;
+import io.e3fx.app.ui.Texts;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Credentials;
 import io.e3fx.client.tls.TlsFiles;
 import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.transport.MissingBracketsException;
+import io.e3fx.client.transport.InvalidUrlException;
 import io.e3fx.client.tree.TreePath;
 import java.io.File;
 import java.io.IOException;
@@ -78,6 +79,9 @@ public record ConnectForm(
     public enum Field {
         ADDRESS,
         BRACKETS,
+        URL_SCHEME,
+        URL_USER,
+        URL_PATH,
         USER,
         TLS,
         SSH,
@@ -102,6 +106,11 @@ public record ConnectForm(
 
         public Field field() {
             return field;
+        }
+
+        /** Says what is invalid, in the app's language. */
+        public String describe(Texts texts) {
+            return texts.get("connect.wrong." + field, String.valueOf(getMessage()));
         }
     }
 
@@ -360,10 +369,15 @@ public record ConnectForm(
     private List<Endpoint> endpoints(TlsFiles tls) throws InvalidFieldException {
         try {
             return Endpoint.parseList(addresses(), tls.isConfigured());
-        } catch (MissingBracketsException _) {
-            throw new InvalidFieldException(Field.BRACKETS, addresses());
-        } catch (IllegalArgumentException e) {
-            throw new InvalidFieldException(Field.ADDRESS, String.valueOf(e.getMessage()));
+        } catch (InvalidUrlException e) {
+            Field field = switch (e.problem()) {
+                case EMPTY, SYNTAX, HOST -> Field.ADDRESS;
+                case BRACKETS -> Field.BRACKETS;
+                case SCHEME -> Field.URL_SCHEME;
+                case USER -> Field.URL_USER;
+                case PATH -> Field.URL_PATH;
+            };
+            throw new InvalidFieldException(field, e.url());
         }
     }
 
@@ -373,8 +387,8 @@ public record ConnectForm(
                     .filter(url -> !url.isEmpty())
                     .map(url -> Endpoint.parse(url.replaceFirst("(?<!/)/metrics/?$", ""))
                             .uri());
-        } catch (IllegalArgumentException e) {
-            throw new InvalidFieldException(Field.METRICS, String.valueOf(e.getMessage()));
+        } catch (InvalidUrlException e) {
+            throw new InvalidFieldException(Field.METRICS, e.url());
         }
     }
 

@@ -22,7 +22,8 @@ enum Setting {
 
     static Setting of(ConnectForm.Field invalid) {
         return switch (invalid) {
-            case ADDRESS, BRACKETS, FORWARDED_ADDRESS, PASTED_SYNTAX, PASTED_OPTION -> ADDRESS;
+            case ADDRESS, BRACKETS, URL_SCHEME, URL_USER, URL_PATH, FORWARDED_ADDRESS, PASTED_SYNTAX, PASTED_OPTION ->
+                ADDRESS;
             case USER -> USER;
             case TLS -> CA;
             case SSH, COMMAND, TWO_TUNNELS -> TUNNEL;

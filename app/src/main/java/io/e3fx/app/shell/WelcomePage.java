@@ -4,8 +4,10 @@ import atlantafx.base.controls.CustomTextField;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.connect.AddressField;
 import io.e3fx.app.connect.BareHosts;
+import io.e3fx.app.connect.ConnectForm;
 import io.e3fx.app.connect.Connection;
 import io.e3fx.app.connect.ConnectionsView;
+import io.e3fx.app.connect.PastedAddresses;
 import io.e3fx.app.connect.RecentCluster;
 import io.e3fx.app.local.LocalClusters;
 import io.e3fx.app.local.LocalRow;
@@ -19,8 +21,6 @@ import io.e3fx.app.ui.ClusterRow;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.transport.Endpoint;
-import io.e3fx.client.transport.MissingBracketsException;
 import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
     private final BooleanProperty hasRecent = new SimpleBooleanProperty();
     private final VBox localColumn = new VBox();
     private final Map<LocalViewModel, LocalRow> localRows = new HashMap<>();
-    private final CustomTextField address = new AddressField(this::connectTo);
+    private final CustomTextField address = AddressField.ofClientUrls(this::connectTo);
     private final ObjectProperty<Connection> typed = new SimpleObjectProperty<>();
     private final Banner problem = new Banner();
     private final ConnectionsView connections;
@@ -256,17 +256,16 @@ final class WelcomePage extends ScrollPane implements AutoCloseable {
             }
             return;
         }
+        String understood = PastedAddresses.read(text);
         try {
-            var _ = Endpoint.parseList(text);
-        } catch (IllegalArgumentException invalid) {
-            String reason = invalid instanceof MissingBracketsException
-                    ? context.texts().get("connect.wrong.BRACKETS")
-                    : String.valueOf(invalid.getMessage());
-            problem.display(Banner.Tone.DANGER, context.texts().get("connect.wrong"), reason);
+            var _ = ConnectForm.of(understood, '/').access();
+        } catch (ConnectForm.InvalidFieldException invalid) {
+            problem.display(
+                    Banner.Tone.DANGER, context.texts().get("connect.wrong"), invalid.describe(context.texts()));
             return;
         }
         problem.hide();
-        String completed = BareHosts.withPort(text, "");
+        String completed = BareHosts.withPort(understood, "");
         if (!completed.equals(text)) {
             address.setText(completed);
             address.end();

@@ -90,7 +90,7 @@ class ConnectFormTest {
     @Test
     void identifiesInvalidField() {
         assertInvalid(ConnectForm.of(" ", '/'), ConnectForm.Field.ADDRESS);
-        assertInvalid(ConnectForm.of("ftp://h", '/'), ConnectForm.Field.ADDRESS);
+        assertInvalid(ConnectForm.of("ftp://h", '/'), ConnectForm.Field.URL_SCHEME);
         assertInvalid(ConnectForm.of("h:1", '/').with(FormText.USER, "a:b"), ConnectForm.Field.USER);
         assertInvalid(ConnectForm.of("h:1", '/').with(FormText.CA, "/no/such.pem"), ConnectForm.Field.TLS);
         assertInvalid(ConnectForm.of("h:1", '/').with(FormText.KEY, "/k.pem"), ConnectForm.Field.TLS);

@@ -8,6 +8,7 @@ import io.e3fx.app.KitWindow;
 import io.e3fx.app.diagnostics.AppLog;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.session.requests.RawRequests;
+import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.auth.Accounts;
@@ -248,6 +249,23 @@ class ConnectionAddressTest extends KitWindow {
         dialog.enter("#address", "127.0.0.1");
         dialog.click("#connect-test");
         assertThat(dialog.text("#address")).isEqualTo("127.0.0.1:2379");
+    }
+
+    @Test
+    void showsAPastedListAsItWasUnderstoodAndConnects() {
+        String url = cluster.url();
+        main().select(main().home());
+        main().enter("#address", "production " + url);
+        driver.press(KeyCode.ENTER);
+        assertThat(driver.showsPartly("“production " + url + "” is not an address"))
+                .isTrue();
+
+        driver.robot().interact(() -> ClipboardText.copy("- \"" + url.replace(':', '：') + "\" # first\n- b:1\n"));
+        driver.press(KeyCode.SHORTCUT, KeyCode.A);
+        driver.press(KeyCode.SHORTCUT, KeyCode.V);
+        assertThat(main().text("#address")).isEqualTo(url + ",b:1");
+        driver.press(KeyCode.ENTER);
+        driver.requireLive(ApiVersion.V3);
     }
 
     @Test

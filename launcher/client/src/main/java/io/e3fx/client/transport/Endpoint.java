@@ -1,5 +1,6 @@
 package io.e3fx.client.transport;
 
+import io.e3fx.client.transport.InvalidUrlException.Problem;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Arrays;
@@ -26,19 +27,19 @@ public record Endpoint(URI uri, Optional<String> memberId) {
     public Endpoint {
         String scheme = uri.getScheme();
         if (!"http".equalsIgnoreCase(scheme) && !"https".equalsIgnoreCase(scheme)) {
-            throw new IllegalArgumentException("URL scheme must be http or https: " + uri);
+            throw new InvalidUrlException(Problem.SCHEME, uri.toString());
         }
         String authority = Objects.requireNonNullElse(uri.getRawAuthority(), "");
         if (authority.contains("@")) {
-            throw new IllegalArgumentException("URL must not contain a user");
+            throw new InvalidUrlException(Problem.USER, "");
         }
         if (uri.getHost() == null && !WITH_UNDERSCORE.matcher(authority).matches()) {
-            throw new IllegalArgumentException("URL has no valid host: " + uri);
+            throw new InvalidUrlException(Problem.HOST, uri.toString());
         }
         String path = uri.getRawPath();
         boolean hasPath = path != null && !path.isEmpty() && !path.equals("/");
         if (hasPath || uri.getRawQuery() != null || uri.getRawFragment() != null) {
-            throw new IllegalArgumentException("URL must end after the port: " + uri);
+            throw new InvalidUrlException(Problem.PATH, uri.toString());
         }
         uri = URI.create(scheme + "://" + authority);
     }
@@ -59,7 +60,7 @@ public record Endpoint(URI uri, Optional<String> memberId) {
     /**
      * Parses a URL. The scheme defaults to http.
      *
-     * @throws IllegalArgumentException with a message for the user
+     * @throws InvalidUrlException if the URL is invalid
      */
     public static Endpoint parse(String text) {
         return parse(text, false);
@@ -72,23 +73,23 @@ public record Endpoint(URI uri, Optional<String> memberId) {
     public static Endpoint parse(String text, boolean hasTls) {
         String url = text.strip();
         if (url.isEmpty()) {
-            throw new IllegalArgumentException("URL is empty");
+            throw new InvalidUrlException(Problem.EMPTY, "");
         }
         String withScheme = url.contains("://") ? url : (hasTls ? "https://" : "http://") + url;
         if (BARE_IPV6.matcher(withScheme).matches()) {
-            throw new MissingBracketsException(url);
+            throw new InvalidUrlException(Problem.BRACKETS, url);
         }
         try {
             return new Endpoint(new URI(withScheme.replaceFirst("://(:[0-9]+/?)$", "://127.0.0.1$1")));
-        } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("invalid URL: " + url, e);
+        } catch (URISyntaxException _) {
+            throw new InvalidUrlException(Problem.SYNTAX, url);
         }
     }
 
     /**
      * Parses comma-separated URLs, skipping blank elements.
      *
-     * @throws IllegalArgumentException if a URL is invalid or the list is empty
+     * @throws InvalidUrlException if a URL is invalid or the list is empty
      */
     public static List<Endpoint> parseList(String text) {
         return parseList(text, false);
@@ -102,7 +103,7 @@ public record Endpoint(URI uri, Optional<String> memberId) {
                 .distinct()
                 .toList();
         if (endpoints.isEmpty()) {
-            throw new IllegalArgumentException("URL is empty");
+            throw new InvalidUrlException(Problem.EMPTY, "");
         }
         return endpoints;
     }

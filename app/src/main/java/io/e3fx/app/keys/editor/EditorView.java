@@ -419,6 +419,12 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         content.show(empty);
     }
 
+    /** Why the draft cannot be compared: the diff would replace a merge, and what was typed in it. */
+    public ObservableValue<Optional<String>> comparisonDenial() {
+        return pages.pageProperty()
+                .map(page -> Optional.of(texts.get("compare.merging")).filter(_ -> page instanceof Page.Merging));
+    }
+
     /** Whether the changes of the draft are shown instead of the value. */
     public ObservableValue<Boolean> comparingProperty() {
         return pages.pageProperty().map(page -> page instanceof Page.DraftChange);

@@ -204,6 +204,7 @@ final class KeysPage implements AutoCloseable {
                 .on(AppCommand.FOCUS_TREE, this::focusKeys)
                 .on(AppCommand.FOCUS_EDITOR, center::focusValue)
                 .on(AppCommand.FOCUS_TOOLS, this::focusTools);
+        commands.denyWhen(AppCommand.COMPARE, center.editor().comparisonDenial());
         return new TypeAhead(page, cluster.editor(), center.editor(), search);
     }
 

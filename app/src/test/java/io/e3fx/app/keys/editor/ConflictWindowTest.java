@@ -86,6 +86,24 @@ class ConflictWindowTest extends EditorWindow {
     }
 
     @Test
+    void compareDraftKeepsWhatWasTypedInAMerge() {
+        put("/k", "theirs");
+        driver.click("#editor-notice");
+        driver.click("#merge");
+        driver.click("#resolution-MINE");
+        driver.click("#merge-result");
+        driver.press(KeyCode.SHORTCUT, KeyCode.END);
+        driver.type("typed");
+
+        driver.press(KeyCode.SHORTCUT, KeyCode.SHIFT, KeyCode.D);
+
+        assertThat(driver.showsToast("Finish the merge first")).isTrue();
+        driver.press(KeyCode.SHORTCUT, KeyCode.S);
+        driver.click("#dialog-action");
+        assertThat(get("/k")).isEqualTo("minetyped");
+    }
+
+    @Test
     void saveOfADeletedKeyOnlyOpensTheChoices() {
         cluster.delete("/k");
         driver.click("#save");

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
+import javafx.util.Subscription;
 
 /**
  * A list of keys and directories that the user has marked in one cluster, such as bookmarks. Confined to the FX thread.
@@ -26,14 +27,20 @@ public final class MarkedKeys {
         return paths.getReadOnlyProperty();
     }
 
-    /** Restores the marks saved by an earlier run of the app, and notifies the listener of each later change. */
-    public void open(List<TreePath> before, Consumer<? super List<TreePath>> listener) {
-        remember = listener;
+    /**
+     * Follows the stored marks, which other tabs of the cluster change too, until the subscription is cancelled.
+     *
+     * @param store replaces the stored marks
+     */
+    public Subscription open(ObservableValue<List<TreePath>> stored, Consumer<? super List<TreePath>> store) {
+        remember = store;
         List<TreePath> early = paths.get();
-        paths.set(Stream.concat(before.stream(), early.stream()).distinct().toList());
         if (!early.isEmpty()) {
-            listener.accept(paths.get());
+            store.accept(Stream.concat(stored.getValue().stream(), early.stream())
+                    .distinct()
+                    .toList());
         }
+        return stored.subscribe(paths::set);
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.client.tree.TreePath;
 import java.util.ArrayList;
 import java.util.List;
+import javafx.beans.property.SimpleObjectProperty;
 import org.junit.jupiter.api.Test;
 
 class MarkedKeysTest {
@@ -15,7 +16,7 @@ class MarkedKeysTest {
     @Test
     void savesMarksAfterEachToggle() {
         marked.open(
-                List.of(TreePath.of("/old")),
+                new SimpleObjectProperty<>(List.of(TreePath.of("/old"))),
                 keys -> remembered.add(keys.stream().map(TreePath::toString).toList()));
         assertThat(remembered).isEmpty();
         marked.toggle(TreePath.of("/new"));
@@ -28,7 +29,7 @@ class MarkedKeysTest {
     void savesKeysMarkedBeforeClusterIdIsKnown() {
         marked.toggle(TreePath.of("/early"));
         marked.open(
-                List.of(TreePath.of("/old")),
+                new SimpleObjectProperty<>(List.of(TreePath.of("/old"))),
                 keys -> remembered.add(keys.stream().map(TreePath::toString).toList()));
         assertThat(remembered).containsExactly(List.of("/old", "/early"));
     }

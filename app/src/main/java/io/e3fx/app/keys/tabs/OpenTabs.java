@@ -4,6 +4,7 @@ import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The pinned tabs, saved for the next time the cluster is opened. Immutable.
@@ -42,6 +43,17 @@ public record OpenTabs(List<TreePath> paths, Optional<TreePath> shown) {
         return new OpenTabs(
                 paths.stream().map(path -> path.splitAt(separator)).toList(),
                 shown.map(path -> path.splitAt(separator)));
+    }
+
+    public OpenTabs within(TreePath top) {
+        return new OpenTabs(paths.stream().filter(path -> path.isAtOrBelow(top)).toList(), shown);
+    }
+
+    /** Applies one page's change to these stored tabs, and keeps those that another page of the cluster has stored. */
+    public OpenTabs changed(OpenTabs before, OpenTabs now) {
+        Stream<TreePath> others = paths.stream().filter(path -> !before.paths.contains(path));
+        Optional<TreePath> shownByOther = shown.filter(path -> !before.paths.contains(path));
+        return new OpenTabs(Stream.concat(now.paths.stream(), others).toList(), now.shown.or(() -> shownByOther));
     }
 
     public OpenTabs without(Set<TreePath> gone) {

@@ -7,6 +7,7 @@ import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javafx.util.Subscription;
 
@@ -30,17 +31,18 @@ public final class RestoredTabs {
     }
 
     /**
-     * Reopens the saved tabs. From then on, passes the pinned tabs to {@code remember} whenever the tabs change.
+     * Reopens the saved tabs. From then on, passes the previous and the present pinned tabs to {@code remember} whenever the tabs change.
      *
      * @param first the path that is shown until then
      */
-    public void open(OpenTabs before, TreePath first, Consumer<OpenTabs> remember) {
+    public void open(OpenTabs before, TreePath first, BiConsumer<OpenTabs, OpenTabs> remember) {
         Consumer<OpenTabs> reopen = remaining -> {
             if (isClosed) {
                 return;
             }
             tabs.reopen(remaining, first);
-            remembering = tabs.tabsProperty().subscribe(now -> remember.accept(now.pinnedTabs()));
+            remember.accept(before, tabs.tabsProperty().get().pinnedTabs());
+            remembering = tabs.tabsProperty().map(KeyTabs::pinnedTabs).subscribe(remember);
         };
         var _ = background.request(() -> before.without(gone(before)), reopen, _ -> reopen.accept(before));
     }

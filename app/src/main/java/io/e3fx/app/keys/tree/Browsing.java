@@ -1,5 +1,7 @@
 package io.e3fx.app.keys.tree;
 
+import static java.util.function.Predicate.not;
+
 import io.e3fx.client.tree.TreePath;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -7,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /**
  * How the user has left the tree and the tables of one cluster. Immutable.
@@ -44,6 +47,32 @@ public record Browsing(List<TreePath> expanded, Map<TreePath, List<String>> fiel
 
     public Browsing withOnly(Optional<TreePath> directory) {
         return new Browsing(expanded, fields, directory);
+    }
+
+    /** Returns the part that a page with this top directory can show. */
+    public Browsing within(TreePath top) {
+        Map<TreePath, List<String>> own = new LinkedHashMap<>(fields);
+        own.keySet().removeIf(directory -> !directory.isAtOrBelow(top));
+        return new Browsing(
+                expanded.stream().filter(path -> path.isAtOrBelow(top)).toList(),
+                own,
+                only.filter(path -> path.isAtOrBelow(top)));
+    }
+
+    /** Applies one page's change to this stored state, and keeps what another page of the cluster has stored. */
+    public Browsing changed(Browsing before, Browsing now) {
+        Stream<TreePath> others = expanded.stream().filter(path -> !before.expanded.contains(path));
+        SequencedMap<TreePath, List<String>> columns = new LinkedHashMap<>(fields);
+        before.fields.keySet().stream().filter(not(now.fields::containsKey)).forEach(columns::remove);
+        now.fields.forEach((directory, names) -> {
+            if (!names.equals(before.fields.get(directory))) {
+                columns.putLast(directory, names);
+            }
+        });
+        return new Browsing(
+                Stream.concat(now.expanded.stream(), others).distinct().toList(),
+                columns,
+                now.only.equals(before.only) ? only : now.only);
     }
 
     Browsing withFields(TreePath directory, List<String> names) {

@@ -296,6 +296,10 @@ public final class SettingsStore {
         return settings.clusters().marks().getOrDefault(clusterId, KnownClusters.Marks.NONE);
     }
 
+    public ObservableValue<KnownClusters.Marks> marksProperty(String clusterId) {
+        return clusters.map(known -> known.marks().getOrDefault(clusterId, KnownClusters.Marks.NONE));
+    }
+
     public void rememberMarks(String clusterId, KnownClusters.Marks marks) {
         if (!marks.equals(marks(clusterId))) {
             clusters.set(clusters.get().with(clusterId, marks));

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.value.ObservableValue;
 import javafx.util.Subscription;
 
 /**
@@ -44,12 +45,17 @@ final class ClusterIdentification {
             String clusterId = cluster.session().clusterId().orElse(storageId);
             drafts.open(storageId, clusterId);
             String id = settingsStore.claimId(clusterId, cluster.session().access());
-            openMarks(id, cluster, settingsStore);
+            page.scope().add(openMarks(id, cluster, settingsStore));
             page.scope().add(openBrowsing(id, cluster, settingsStore));
+            char separator = cluster.session().access().separator();
             keys.open(
-                    settingsStore.tabs(id).splitAt(cluster.session().access().separator()),
+                    settingsStore
+                            .tabs(id)
+                            .splitAt(separator)
+                            .within(cluster.keys().top()),
                     cluster.keys().viewTopProperty().get(),
-                    now -> settingsStore.rememberTabs(id, now));
+                    (before, now) -> settingsStore.rememberTabs(
+                            id, settingsStore.tabs(id).splitAt(separator).changed(before, now)));
         });
         return cluster.statusProperty()
                 .subscribe(identification::changed)
@@ -66,14 +72,15 @@ final class ClusterIdentification {
 
     private static Subscription openBrowsing(String id, ClusterViewModel cluster, SettingsStore settingsStore) {
         ObjectProperty<Browsing> browsing = cluster.browsingProperty();
-        browsing.set(settingsStore.browsing(id));
         KeyTreeViewModel keys = cluster.keys();
+        browsing.set(settingsStore.browsing(id).within(keys.top()));
         keys.restoreExpanded(browsing.get().expanded());
         browsing.get()
                 .only()
                 .filter(only -> only.separator() == cluster.session().access().separator())
                 .ifPresent(keys::showOnly);
-        return browsing.subscribe((_, now) -> settingsStore.rememberBrowsing(id, now))
+        return browsing.subscribe((before, now) -> settingsStore.rememberBrowsing(
+                        id, settingsStore.browsing(id).changed(before, now)))
                 .and(keys.viewTopProperty()
                         .subscribe((_, top) -> browsing.set(
                                 browsing.get().withOnly(Optional.of(top).filter(not(keys.top()::equals))))))
@@ -81,20 +88,22 @@ final class ClusterIdentification {
                         .subscribe((_, open) -> browsing.set(browsing.get().withExpanded(open))));
     }
 
-    private static void openMarks(String id, ClusterViewModel cluster, SettingsStore settingsStore) {
-        cluster.bookmarks()
+    private static Subscription openMarks(String id, ClusterViewModel cluster, SettingsStore settingsStore) {
+        ObservableValue<KnownClusters.Marks> stored = settingsStore.marksProperty(id);
+        Subscription bookmarks = cluster.bookmarks()
                 .open(
-                        inTree(settingsStore.marks(id).bookmarks(), cluster),
+                        stored.map(marks -> inTree(marks.bookmarks(), cluster)),
                         now -> settingsStore.rememberMarks(
                                 id,
                                 new KnownClusters.Marks(
                                         now, settingsStore.marks(id).watched())));
-        cluster.watched()
+        Subscription watched = cluster.watched()
                 .open(
-                        inTree(settingsStore.marks(id).watched(), cluster),
+                        stored.map(marks -> inTree(marks.watched(), cluster)),
                         now -> settingsStore.rememberMarks(
                                 id,
                                 new KnownClusters.Marks(settingsStore.marks(id).bookmarks(), now)));
+        return bookmarks.and(watched);
     }
 
     /** The paths may have been stored with another separator. */

@@ -73,6 +73,6 @@ class RestoredTabsTest {
         restored.open(
                 new OpenTabs(paths.stream().map(TreePath::of).toList(), Optional.of(TreePath.of(shown))),
                 TreePath.ROOT,
-                now -> remembered = now);
+                (_, now) -> remembered = now);
     }
 }

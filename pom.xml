@@ -70,6 +70,7 @@
     <snakeyaml.version>3.2</snakeyaml.version>
     <surefire.version>3.7.0</surefire.version>
     <testfx.version>4.0.18</testfx.version>
+    <tomlj.version>2.2.0</tomlj.version>
 
     <!-- The prefix of every JDK tool that the build runs. If it is empty, the tool comes from the toolchain. See the profile running-jdk. -->
     <jdk.bin/>
@@ -143,6 +144,7 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml.version}</version></dependency>
+      <dependency><groupId>org.tomlj</groupId><artifactId>tomlj</artifactId><version>${tomlj.version}</version></dependency>
       <dependency><groupId>org.springframework.security</groupId><artifactId>spring-security-crypto</artifactId><version>${spring-security.version}</version></dependency>
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId><version>${jetty.version}</version></dependency>
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-alpn-java-server</artifactId><version>${jetty.version}</version></dependency>

@@ -54,8 +54,8 @@ public record DiffTexts(String before, String after) {
      * that remains: in the order, or else in the spacing.
      */
     private DiffTexts formatted() {
-        Optional<JsonNode> old = JsonNode.parse(before);
-        Optional<JsonNode> now = JsonNode.parse(after);
+        Optional<Setting> old = JsonSettings.parse(before);
+        Optional<Setting> now = JsonSettings.parse(after);
         if (old.isEmpty() || now.isEmpty()) {
             DiffTexts texts = new DiffTexts(expanded(before, old), expanded(after, now));
             return texts.differ() ? texts : this;
@@ -69,8 +69,8 @@ public record DiffTexts(String before, String after) {
                 : this;
     }
 
-    private static String expanded(String text, Optional<JsonNode> json) {
-        return json.filter(JsonNode::isOneLine).flatMap(JsonFormatter::format).orElse(text);
+    private static String expanded(String text, Optional<Setting> json) {
+        return json.filter(Setting::isOneLine).flatMap(JsonFormatter::format).orElse(text);
     }
 
     private static String side(Bytes value, Bytes otherValue, Disclosure disclosure, String name) {

@@ -20,14 +20,14 @@ final class ElementMerge {
     record Element(int base, int mine, int theirs) implements Step {}
 
     /** The elements that the two sides have inserted at one place. */
-    record Rivals(List<JsonNode> mine, List<JsonNode> theirs) implements Step {}
+    record Rivals(List<Setting> mine, List<Setting> theirs) implements Step {}
 
     private ElementMerge() {}
 
     /** Returns the merged array in order; empty if that would be a guess. */
-    static Optional<List<Step>> of(List<JsonNode> base, List<JsonNode> myElements, List<JsonNode> theirElements) {
+    static Optional<List<Step>> of(List<Setting> base, List<Setting> myElements, List<Setting> theirElements) {
         // Only an object has an identity. What another element means depends on its position and its neighbours.
-        if (!Stream.of(base, myElements, theirElements).flatMap(List::stream).allMatch(JsonNode::isObject)) {
+        if (!Stream.of(base, myElements, theirElements).flatMap(List::stream).allMatch(Setting::isObject)) {
             return Optional.empty();
         }
         Side mine = new Side(base, myElements);
@@ -47,7 +47,7 @@ final class ElementMerge {
         return inOrder(base, mine, theirs);
     }
 
-    private static Optional<List<Step>> inOrder(List<JsonNode> base, Side mine, Side theirs) {
+    private static Optional<List<Step>> inOrder(List<Setting> base, Side mine, Side theirs) {
         Map<Integer, List<Integer>> myRuns = mine.runsMissingFrom(theirs, base);
         Map<Integer, List<Integer>> theirRuns = theirs.runsMissingFrom(mine, base);
         List<Step> steps = new ArrayList<>();
@@ -71,17 +71,17 @@ final class ElementMerge {
         return Optional.of(steps);
     }
 
-    private static boolean hasTwins(List<JsonNode> nodes) {
-        return nodes.stream().map(JsonNode::dataHash).distinct().count() < nodes.size();
+    private static boolean hasTwins(List<Setting> nodes) {
+        return nodes.stream().map(Setting::dataHash).distinct().count() < nodes.size();
     }
 
     private static final class Side {
-        private final List<JsonNode> nodes;
+        private final List<Setting> nodes;
         private final int[] oldPlaces;
         private final int[] newPlaces;
         private final boolean isCertain;
 
-        Side(List<JsonNode> base, List<JsonNode> nodes) {
+        Side(List<Setting> base, List<Setting> nodes) {
             ElementPairing pairing = new ElementPairing(base, nodes);
             this.nodes = nodes;
             oldPlaces = pairing.oldPlaces();
@@ -97,7 +97,7 @@ final class ElementMerge {
          * The indexes of the new or edited elements that the other side lacks, in order. Each run is stored under the
          * base index of the shared element that follows it, and the last run under the size of the base.
          */
-        Map<Integer, List<Integer>> runsMissingFrom(Side other, List<JsonNode> base) {
+        Map<Integer, List<Integer>> runsMissingFrom(Side other, List<Setting> base) {
             Map<Integer, List<Integer>> runs = new LinkedHashMap<>();
             List<Integer> run = new ArrayList<>();
             for (int i = 0; i < nodes.size(); i++) {
@@ -132,7 +132,7 @@ final class ElementMerge {
             return !Anchors.moved(oldPlaces).isEmpty();
         }
 
-        List<JsonNode> added() {
+        List<Setting> added() {
             return IntStream.range(0, nodes.size())
                     .filter(i -> oldPlaces[i] < 0)
                     .mapToObj(nodes::get)
@@ -140,12 +140,12 @@ final class ElementMerge {
         }
 
         boolean hasAddedEqual(Side other) {
-            Set<Long> hashes = added().stream().map(JsonNode::dataHash).collect(Collectors.toSet());
-            return other.added().stream().map(JsonNode::dataHash).anyMatch(hashes::contains);
+            Set<Long> hashes = added().stream().map(Setting::dataHash).collect(Collectors.toSet());
+            return other.added().stream().map(Setting::dataHash).anyMatch(hashes::contains);
         }
 
         /** Whether the other side has changed or removed an element that cannot be traced on this side. */
-        boolean obscuresChangeOf(Side other, List<JsonNode> base) {
+        boolean obscuresChangeOf(Side other, List<Setting> base) {
             return !isCertain
                     && IntStream.range(0, base.size())
                             .filter(i -> newPlaces[i] < 0)

@@ -28,12 +28,12 @@ final class ElementPairing {
 
     private static final List<String> IDENTIFIER_ENDINGS = List.of("Id", "ID", "_id", "Name", "_name");
 
-    private final List<JsonNode> before;
-    private final List<JsonNode> after;
+    private final List<Setting> before;
+    private final List<Setting> after;
     private final int[] forward;
     private final int[] backward;
 
-    ElementPairing(List<JsonNode> before, List<JsonNode> after) {
+    ElementPairing(List<Setting> before, List<Setting> after) {
         this.before = before;
         this.after = after;
         forward = unpaired(before.size());
@@ -90,8 +90,8 @@ final class ElementPairing {
     }
 
     private boolean pairIfEqual(int old, int now) {
-        JsonNode one = before.get(old);
-        JsonNode other = after.get(now);
+        Setting one = before.get(old);
+        Setting other = after.get(now);
         boolean isEqual = one.hasSpellingOf(other) || (one.dataHash() == other.dataHash() && one.hasDataOf(other));
         if (isEqual) {
             pair(old, now);
@@ -196,13 +196,13 @@ final class ElementPairing {
     }
 
     /** The values of the identifying fields by their paths, including those one level down, such as {@code metadata.name}. */
-    private static Map<String, String> identifiers(JsonNode element) {
+    private static Map<String, String> identifiers(Setting element) {
         Map<String, String> values = new HashMap<>();
-        for (JsonNode field : element.children()) {
+        for (Setting field : element.children()) {
             if (isIdentifier(field)) {
                 values.put(field.name().toLowerCase(Locale.ROOT), identity(field));
             }
-            for (JsonNode inner : field.children()) {
+            for (Setting inner : field.children()) {
                 if (isIdentifier(inner)) {
                     values.put(field.name() + '.' + inner.name(), identity(inner));
                 }
@@ -211,20 +211,20 @@ final class ElementPairing {
         return values;
     }
 
-    private static String identity(JsonNode field) {
+    private static String identity(Setting field) {
         return field.children().isEmpty() ? field.text() : Long.toString(field.dataHash());
     }
 
-    private static boolean isIdentifier(JsonNode field) {
+    private static boolean isIdentifier(Setting field) {
         return IDENTIFIERS.contains(field.name().toLowerCase(Locale.ROOT))
                 || IDENTIFIER_ENDINGS.stream().anyMatch(field.name()::endsWith);
     }
 
     /** Empty unless each element has its own value of the field. */
-    private static Map<String, Integer> byField(List<JsonNode> elements, String name) {
+    private static Map<String, Integer> byField(List<Setting> elements, String name) {
         Map<String, Integer> indexes = new HashMap<>();
         for (int i = 0; i < elements.size(); i++) {
-            for (JsonNode field : elements.get(i).children()) {
+            for (Setting field : elements.get(i).children()) {
                 if (field.name().equalsIgnoreCase(name)) {
                     indexes.put(field.text(), i);
                     break;
@@ -257,10 +257,10 @@ final class ElementPairing {
         }
     }
 
-    private static Map<String, Integer> owners(List<JsonNode> elements) {
+    private static Map<String, Integer> owners(List<Setting> elements) {
         Map<String, Integer> owners = new HashMap<>();
         for (int i = 0; i < elements.size(); i++) {
-            for (JsonNode field : elements.get(i).children()) {
+            for (Setting field : elements.get(i).children()) {
                 owners.merge(field.name() + ':' + field.dataHash(), i, (_, _) -> SEVERAL);
             }
         }
@@ -268,16 +268,16 @@ final class ElementPairing {
     }
 
     /** Whether most strings are equal, or most fields if there are no strings. No identifying field may differ. */
-    private static boolean areSimilar(JsonNode old, JsonNode now) {
+    private static boolean areSimilar(Setting old, Setting now) {
         if (!old.isContainerLike(now)
                 || !identifiers(now).entrySet().containsAll(identifiers(old).entrySet())) {
             return false;
         }
-        boolean hasStrings = old.children().stream().anyMatch(JsonNode::isString);
+        boolean hasStrings = old.children().stream().anyMatch(Setting::isString);
         int[] places = old.placesIn(now);
         int balance = 0;
         for (int i = 0; i < places.length; i++) {
-            JsonNode field = old.children().get(i);
+            Setting field = old.children().get(i);
             boolean isEqual = places[i] >= 0 && field.hasDataOf(now.children().get(places[i]));
             if (field.isString() || !hasStrings) {
                 balance += isEqual ? 1 : -1;

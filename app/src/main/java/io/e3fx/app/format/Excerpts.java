@@ -28,20 +28,20 @@ public final class Excerpts {
     private Excerpts() {}
 
     /** The value as compact JSON with few escapes. A container is cut soon after the length of an excerpt. */
-    static String of(JsonNode node) {
+    static String of(Setting node) {
         StringBuilder out = new StringBuilder();
         append(node, out);
         return out.toString();
     }
 
-    private static void append(JsonNode node, StringBuilder out) {
+    private static void append(Setting node, StringBuilder out) {
         if (!node.isObject() && !node.isArray()) {
             out.append(node.isString() ? quoted(node.text()) : node.text());
             return;
         }
         out.append(node.isObject() ? '{' : '[');
         for (int i = 0; i < node.children().size() && out.length() <= MAX_CHARS; i++) {
-            JsonNode child = node.children().get(i);
+            Setting child = node.children().get(i);
             out.append(i == 0 ? "" : ", ").append(node.isObject() ? quoted(child.name()) + ": " : "");
             append(child, out);
         }

@@ -11,9 +11,9 @@ public final class JsonFields {
 
     private static final int MAX_DEPTH = 8;
 
-    private final Optional<JsonNode> root;
+    private final Optional<Setting> root;
 
-    private JsonFields(Optional<JsonNode> root) {
+    private JsonFields(Optional<Setting> root) {
         this.root = root;
     }
 
@@ -23,7 +23,7 @@ public final class JsonFields {
         Optional<String> json = object.isPresent()
                 ? object.get().diffJson(Disclosure.NONE, object.get(), "")
                 : Optional.of(value.text());
-        return new JsonFields(json.flatMap(JsonNode::parse).filter(JsonNode::isObject));
+        return new JsonFields(json.flatMap(JsonSettings::parse).filter(Setting::isObject));
     }
 
     /** Adds the paths of the fields, until the set has {@code maxCount}. An array counts as one field. */
@@ -31,9 +31,9 @@ public final class JsonFields {
         root.ifPresent(object -> addPaths("", object, paths, maxCount, 1));
     }
 
-    private static void addPaths(String path, JsonNode object, Set<String> paths, int maxCount, int depth) {
+    private static void addPaths(String path, Setting object, Set<String> paths, int maxCount, int depth) {
         for (int i = 0; i < object.children().size() && paths.size() < maxCount; i++) {
-            JsonNode field = object.children().get(i);
+            Setting field = object.children().get(i);
             if (field.isObject() && !field.children().isEmpty() && depth < MAX_DEPTH) {
                 addPaths(FieldPath.of(path, object, i), field, paths, maxCount, depth + 1);
             } else {
@@ -43,13 +43,13 @@ public final class JsonFields {
     }
 
     /** Returns the field at this path. Of duplicates, that is the last one, which most programs use. */
-    public Optional<JsonNode> get(String path) {
+    public Optional<Setting> get(String path) {
         return root.flatMap(object -> find("", object, path));
     }
 
-    private static Optional<JsonNode> find(String path, JsonNode object, String wanted) {
+    private static Optional<Setting> find(String path, Setting object, String wanted) {
         for (int i = object.children().size() - 1; i >= 0; i--) {
-            JsonNode field = object.children().get(i);
+            Setting field = object.children().get(i);
             String own = FieldPath.of(path, object, i);
             if (own.equals(wanted)) {
                 return Optional.of(field);

@@ -9,28 +9,28 @@ final class JsonFormatter {
 
     private final StringBuilder out;
 
-    private JsonFormatter(JsonNode root) {
+    private JsonFormatter(Setting root) {
         out = new StringBuilder(root.to - root.from + 16);
     }
 
     /** Returns the indented text; empty if it would be too long. */
-    static Optional<String> format(JsonNode root) {
+    static Optional<String> format(Setting root) {
         return inOrderOf(root, root);
     }
 
     /** Like {@link #format}, with the fields in the order that they have in {@code model}. */
-    static Optional<String> inOrderOf(JsonNode root, JsonNode model) {
+    static Optional<String> inOrderOf(Setting root, Setting model) {
         JsonFormatter formatter = new JsonFormatter(root);
         formatter.write(root, model, 0);
         return formatter.isFull() ? Optional.empty() : Optional.of(formatter.out.toString());
     }
 
     private boolean isFull() {
-        return out.length() > JsonNode.MAX_CHARACTERS;
+        return out.length() > Setting.MAX_CHARACTERS;
     }
 
-    private void write(JsonNode node, JsonNode model, int depth) {
-        List<JsonNode> children = node.children();
+    private void write(Setting node, Setting model, int depth) {
+        List<Setting> children = node.children();
         if (!node.isObject() && !node.isArray()) {
             out.append(node.source(), node.from, node.to);
             return;
@@ -41,7 +41,7 @@ final class JsonFormatter {
         int[] order = follows && node.isObject() ? order(places) : new int[0];
         for (int i = 0; i < children.size() && !isFull(); i++) {
             int index = order.length > 0 ? order[i] : i;
-            JsonNode child = children.get(index);
+            Setting child = children.get(index);
             out.append(i == 0 ? "\n" : ",\n").repeat(' ', 2 * depth + 2);
             if (node.isObject()) {
                 out.append(node.source(), child.start, child.nameEnd()).append(": ");

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonLayout {
 
-    private final JsonNode stored;
+    private final Setting stored;
     private final String formatted;
 
     /** The separators for new fields and elements, which are the first ones in the stored value. */
@@ -19,7 +19,7 @@ public final class JsonLayout {
 
     private final String colon;
 
-    private JsonLayout(JsonNode stored, String formatted) {
+    private JsonLayout(Setting stored, String formatted) {
         this.stored = stored;
         this.formatted = formatted;
         Optional<String> firstComma =
@@ -37,7 +37,7 @@ public final class JsonLayout {
         if (!isCandidate(text)) {
             return Optional.empty();
         }
-        return JsonNode.parse(text)
+        return JsonSettings.parse(text)
                 .filter(root -> root.isOneLine() && !root.children().isEmpty())
                 .flatMap(root -> JsonFormatter.format(root).map(lines -> new JsonLayout(root, lines)));
     }
@@ -58,7 +58,7 @@ public final class JsonLayout {
      * which of its whitespace is data.
      */
     public String store(String edited) {
-        Optional<JsonNode> root = JsonNode.parse(edited);
+        Optional<Setting> root = JsonSettings.parse(edited);
         if (root.isEmpty()) {
             return edited;
         }
@@ -68,12 +68,12 @@ public final class JsonLayout {
         return out.append(text, stored.to, text.length()).toString();
     }
 
-    private void write(JsonNode node, @Nullable JsonNode counterpart, StringBuilder out) {
+    private void write(Setting node, @Nullable Setting counterpart, StringBuilder out) {
         if (!node.isObject() && !node.isArray()) {
             out.append(node.source(), node.from, node.to);
             return;
         }
-        JsonNode old = counterpart != null && node.isContainerLike(counterpart) ? counterpart : null;
+        Setting old = counterpart != null && node.isContainerLike(counterpart) ? counterpart : null;
         out.append(node.isObject() ? '{' : '[');
         if (old == null || old.children().isEmpty() != node.children().isEmpty()) {
             for (int i = 0; i < node.children().size(); i++) {
@@ -87,8 +87,8 @@ public final class JsonLayout {
         out.append(node.isObject() ? '}' : ']');
     }
 
-    private void writeChildren(JsonNode node, JsonNode old, StringBuilder out) {
-        List<JsonNode> before = old.children();
+    private void writeChildren(Setting node, Setting old, StringBuilder out) {
+        List<Setting> before = old.children();
         boolean hasSameSize = before.size() == node.children().size();
         int[] places = node.isArray() && hasSameSize ? new int[0] : node.placesIn(old);
         out.append(old.source(), old.from + 1, before.getFirst().start);
@@ -106,14 +106,14 @@ public final class JsonLayout {
         out.append(old.source(), before.getLast().to, old.to - 1);
     }
 
-    private void writeChild(JsonNode child, @Nullable JsonNode old, StringBuilder out) {
+    private void writeChild(Setting child, @Nullable Setting old, StringBuilder out) {
         if (child.start < child.from) {
             out.append(child.source(), child.start, child.nameEnd()).append(old == null ? colon : colonOf(old));
         }
         write(child, old, out);
     }
 
-    private static String commaBefore(JsonNode container, int index) {
+    private static String commaBefore(Setting container, int index) {
         return container
                 .source()
                 .substring(
@@ -121,16 +121,16 @@ public final class JsonLayout {
                         container.children().get(index).start);
     }
 
-    private static String colonOf(JsonNode field) {
+    private static String colonOf(Setting field) {
         return field.source().substring(field.nameEnd(), field.from);
     }
 
-    private static Optional<JsonNode> first(JsonNode node, Predicate<JsonNode> isWanted) {
+    private static Optional<Setting> first(Setting node, Predicate<Setting> isWanted) {
         if (isWanted.test(node)) {
             return Optional.of(node);
         }
-        for (JsonNode child : node.children()) {
-            Optional<JsonNode> found = first(child, isWanted);
+        for (Setting child : node.children()) {
+            Optional<Setting> found = first(child, isWanted);
             if (found.isPresent()) {
                 return found;
             }

@@ -43,7 +43,7 @@ public final class JsonMerge {
     }
 
     /** The three versions of one field or element. At least one is present. */
-    private record Slot(String path, Optional<JsonNode> base, Optional<JsonNode> mine, Optional<JsonNode> theirs)
+    private record Slot(String path, Optional<Setting> base, Optional<Setting> mine, Optional<Setting> theirs)
             implements Child {
         boolean isInBoth() {
             return mine.isPresent() && theirs.isPresent();
@@ -72,7 +72,7 @@ public final class JsonMerge {
         if (root.base().isEmpty() || !root.isInBoth()) {
             return Optional.empty();
         }
-        JsonNode frame = root.theirs().orElseThrow();
+        Setting frame = root.theirs().orElseThrow();
         JsonMerge merge = new JsonMerge();
         merge.settled.append(frame.source(), 0, frame.from);
         merge.mergeValue(root);
@@ -83,7 +83,7 @@ public final class JsonMerge {
 
     /** Whether the texts are JSON, and no field or array was changed by both sides. */
     public static boolean areDisjoint(String base, String mine, String theirs) {
-        Slot root = new Slot("", JsonNode.parse(base), JsonNode.parse(mine), JsonNode.parse(theirs));
+        Slot root = new Slot("", JsonSettings.parse(base), JsonSettings.parse(mine), JsonSettings.parse(theirs));
         return root.base().isPresent() && root.isInBoth() && areDisjoint(root);
     }
 
@@ -108,19 +108,19 @@ public final class JsonMerge {
         return layout.map(line -> line.store(spelled)).orElse(spelled);
     }
 
-    private static Optional<JsonNode> parse(String stored, boolean decodes) {
+    private static Optional<Setting> parse(String stored, boolean decodes) {
         String text = decodes ? JsonEscapes.readable(stored) : stored;
-        return JsonNode.parse(JsonLayout.of(text).map(JsonLayout::formatted).orElse(text));
+        return JsonSettings.parse(JsonLayout.of(text).map(JsonLayout::formatted).orElse(text));
     }
 
-    private static boolean same(Optional<JsonNode> one, Optional<JsonNode> other) {
+    private static boolean same(Optional<Setting> one, Optional<Setting> other) {
         return one.isPresent() && other.isPresent() && one.get().hasDataOf(other.get());
     }
 
     /** Merges a value that both sides have. */
     private void mergeValue(Slot slot) {
-        JsonNode mine = slot.mine().orElseThrow();
-        JsonNode theirs = slot.theirs().orElseThrow();
+        Setting mine = slot.mine().orElseThrow();
+        Setting theirs = slot.theirs().orElseThrow();
         if (slot.base().filter(theirs::hasSpellingOf).isPresent()) {
             settled.append(mine.spelling());
             return;
@@ -137,15 +137,15 @@ public final class JsonMerge {
         } else if (allFields(slot, Slot::isRemoved)) {
             settled.append("{}");
         } else {
-            conflict(slot, JsonNode::spelling, slot.base().flatMap(base -> withAllInsertions(base, mine, theirs)));
+            conflict(slot, Setting::spelling, slot.base().flatMap(base -> withAllInsertions(base, mine, theirs)));
         }
     }
 
-    private static Optional<String> withAllInsertions(JsonNode base, JsonNode mine, JsonNode theirs) {
-        if (!Stream.of(base, mine, theirs).allMatch(JsonNode::isArray)) {
+    private static Optional<String> withAllInsertions(Setting base, Setting mine, Setting theirs) {
+        if (!Stream.of(base, mine, theirs).allMatch(Setting::isArray)) {
             return Optional.empty();
         }
-        return Insertions.ofBoth(base.children(), mine.children(), theirs.children(), JsonNode::hasDataOf)
+        return Insertions.ofBoth(base.children(), mine.children(), theirs.children(), Setting::hasDataOf)
                 .map(all ->
                         theirs.source().substring(theirs.from, theirs.children().getFirst().start)
                                 + joined(all, comma(theirs))
@@ -154,9 +154,9 @@ public final class JsonMerge {
 
     /** Whether all three versions are objects, and each of their fields passes the test. */
     private static boolean allFields(Slot slot, Predicate<Slot> test) {
-        List<JsonNode> objects = Stream.of(slot.base(), slot.mine(), slot.theirs())
+        List<Setting> objects = Stream.of(slot.base(), slot.mine(), slot.theirs())
                 .flatMap(Optional::stream)
-                .filter(JsonNode::isObject)
+                .filter(Setting::isObject)
                 .toList();
         return objects.size() == 3
                 && fields("", objects.get(0), objects.get(1), objects.get(2)).stream()
@@ -165,9 +165,9 @@ public final class JsonMerge {
 
     /** Returns the children of the result in their order, or none if the value can only be merged as a whole. */
     private static List<? extends Child> children(Slot slot) {
-        JsonNode mine = slot.mine().orElseThrow();
-        JsonNode theirs = slot.theirs().orElseThrow();
-        Optional<JsonNode> base = slot.base().filter(mine::isContainerLike).filter(theirs::isContainerLike);
+        Setting mine = slot.mine().orElseThrow();
+        Setting theirs = slot.theirs().orElseThrow();
+        Optional<Setting> base = slot.base().filter(mine::isContainerLike).filter(theirs::isContainerLike);
         if (base.isEmpty()) {
             return List.of();
         }
@@ -180,7 +180,7 @@ public final class JsonMerge {
         return kept.size() > 1 && kept.stream().allMatch(Child::mayVanish) ? List.of() : kept;
     }
 
-    private static List<Slot> fields(String path, JsonNode base, JsonNode mine, JsonNode theirs) {
+    private static List<Slot> fields(String path, Setting base, Setting mine, Setting theirs) {
         int[] theirsInBase = theirs.placesIn(base);
         int[] theirsInMine = theirs.placesIn(mine);
         int[] mineInBase = mine.placesIn(base);
@@ -210,7 +210,7 @@ public final class JsonMerge {
         return slots;
     }
 
-    private static List<Child> elements(String path, JsonNode base, JsonNode mine, JsonNode theirs) {
+    private static List<Child> elements(String path, Setting base, Setting mine, Setting theirs) {
         return ElementMerge.of(base.children(), mine.children(), theirs.children()).orElse(List.of()).stream()
                 .<Child>map(step -> switch (step) {
                     case ElementMerge.Rivals rivals -> new Inserted(rivals);
@@ -224,14 +224,14 @@ public final class JsonMerge {
                 .toList();
     }
 
-    private static Optional<JsonNode> child(JsonNode container, int index) {
+    private static Optional<Setting> child(Setting container, int index) {
         return index >= 0 && index < container.children().size()
                 ? Optional.of(container.children().get(index))
                 : Optional.empty();
     }
 
     /** Writes the children with the whitespace of {@code frame}, which must have a child. */
-    private void mergeChildren(String path, List<? extends Child> children, JsonNode frame) {
+    private void mergeChildren(String path, List<? extends Child> children, Setting frame) {
         String comma = comma(frame);
         settled.append(frame.source(), frame.from, frame.children().getFirst().start);
         boolean hasPrevious = false;
@@ -254,7 +254,7 @@ public final class JsonMerge {
                             field -> before + field.source().substring(field.start, field.to) + after,
                             Optional.empty());
                 case Slot slot -> {
-                    JsonNode field = slot.theirs().or(slot::mine).orElseThrow();
+                    Setting field = slot.theirs().or(slot::mine).orElseThrow();
                     settled.append(before).append(field.source(), field.start, field.from);
                     hasPrevious = true;
                     if (slot.isInBoth()) {
@@ -269,18 +269,18 @@ public final class JsonMerge {
     }
 
     /** The separator of a container that has a child, with its whitespace. */
-    private static String comma(JsonNode frame) {
-        List<JsonNode> own = frame.children();
+    private static String comma(Setting frame) {
+        List<Setting> own = frame.children();
         return own.size() > 1
                 ? frame.source().substring(own.getFirst().to, own.get(1).start)
                 : "," + frame.source().substring(frame.from + 1, own.getFirst().start);
     }
 
-    private static String joined(List<JsonNode> elements, String comma) {
-        return elements.stream().map(JsonNode::spelling).collect(Collectors.joining(comma));
+    private static String joined(List<Setting> elements, String comma) {
+        return elements.stream().map(Setting::spelling).collect(Collectors.joining(comma));
     }
 
-    private void conflict(Slot slot, Function<JsonNode, String> text, Optional<String> both) {
+    private void conflict(Slot slot, Function<Setting, String> text, Optional<String> both) {
         flush();
         pieces.add(new Piece.Conflict(
                 slot.path(),

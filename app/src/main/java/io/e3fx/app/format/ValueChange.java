@@ -81,8 +81,8 @@ public sealed interface ValueChange {
         if (before.equals(after) || ByteKind.of(before) != ByteKind.TEXT || ByteKind.of(after) != ByteKind.TEXT) {
             return false;
         }
-        return JsonNode.parse(before.text())
-                .flatMap(old -> JsonNode.parse(after.text()).filter(old::hasDataOf))
+        return JsonSettings.parse(before.text())
+                .flatMap(old -> JsonSettings.parse(after.text()).filter(old::hasDataOf))
                 .isPresent();
     }
 

@@ -58,8 +58,8 @@ final class ValueComparison {
     /** Managed fields are compared only if nothing else differs. */
     private static Optional<ValueChange> ofObjects(KubernetesObject before, KubernetesObject after) {
         for (Disclosure shown : List.of(Disclosure.NONE, new Disclosure(true, false))) {
-            Optional<JsonNode> old = before.diffJson(shown, after, "before").flatMap(JsonNode::parse);
-            Optional<JsonNode> now = after.diffJson(shown, before, "after").flatMap(JsonNode::parse);
+            Optional<Setting> old = before.diffJson(shown, after, "before").flatMap(JsonSettings::parse);
+            Optional<Setting> now = after.diffJson(shown, before, "after").flatMap(JsonSettings::parse);
             if (old.isPresent()
                     && now.isPresent()
                     && ofJson(old.get(), now.get()) instanceof ValueChange.Fields fields) {
@@ -70,12 +70,12 @@ final class ValueComparison {
     }
 
     private static ValueChange ofTexts(String before, String after) {
-        return JsonNode.parse(before)
-                .flatMap(old -> JsonNode.parse(after).map(now -> ofJson(old, now)))
+        return JsonSettings.parse(before)
+                .flatMap(old -> JsonSettings.parse(after).map(now -> ofJson(old, now)))
                 .orElseGet(() -> ofLines(new DiffTexts(before, after).readable()));
     }
 
-    private static ValueChange ofJson(JsonNode before, JsonNode after) {
+    private static ValueChange ofJson(Setting before, Setting after) {
         ValueComparison found = new ValueComparison();
         found.compare("", before, after);
         if (found.count == 0) {
@@ -95,7 +95,7 @@ final class ValueComparison {
                 layout);
     }
 
-    private void compare(String path, JsonNode before, JsonNode after) {
+    private void compare(String path, Setting before, Setting after) {
         if (!before.isContainerLike(after)) {
             if (!before.hasDataOf(after) && !compareEmbedded(path, before, after)) {
                 addField(path, Optional.of(before), Optional.of(after));
@@ -106,14 +106,14 @@ final class ValueComparison {
         BitSet moved = after.isObject() ? new BitSet() : Anchors.moved(places);
         BitSet paired = new BitSet();
         for (int i = 0; i < places.length; i++) {
-            JsonNode child = after.children().get(i);
+            Setting child = after.children().get(i);
             if (places[i] < 0) {
                 addField(FieldPath.of(path, after, i), Optional.empty(), Optional.of(child));
                 continue;
             }
             isReordered |= after.isObject() && places[i] < paired.length();
             paired.set(places[i]);
-            JsonNode old = before.children().get(places[i]);
+            Setting old = before.children().get(places[i]);
             if (!old.hasSpellingOf(child)) {
                 compare(FieldPath.of(path, after, i), old, child);
             }
@@ -128,16 +128,16 @@ final class ValueComparison {
         }
     }
 
-    private static int[] elementPlaces(JsonNode before, JsonNode after) {
+    private static int[] elementPlaces(Setting before, Setting after) {
         return differInOneValue(before, after)
                 ? IntStream.range(0, after.children().size()).toArray()
                 : new ElementPairing(before.children(), after.children()).oldPlaces();
     }
 
     /** Naming the only value that differs is exact, whichever element has it. */
-    private static boolean differInOneValue(JsonNode before, JsonNode after) {
-        List<JsonNode> old = before.children();
-        List<JsonNode> now = after.children();
+    private static boolean differInOneValue(Setting before, Setting after) {
+        List<Setting> old = before.children();
+        List<Setting> now = after.children();
         if (old.size() != now.size() || !before.name().equals(after.name())) {
             return false;
         }
@@ -150,12 +150,12 @@ final class ValueComparison {
     }
 
     /** Compares JSON inside two strings by field. Returns false if there is none, or if its data is equal. */
-    private boolean compareEmbedded(String path, JsonNode before, JsonNode after) {
+    private boolean compareEmbedded(String path, Setting before, Setting after) {
         if (!before.isString() || !after.isString()) {
             return false;
         }
-        Optional<JsonNode> old = JsonNode.parse(before.text());
-        Optional<JsonNode> now = JsonNode.parse(after.text());
+        Optional<Setting> old = JsonSettings.parse(before.text());
+        Optional<Setting> now = JsonSettings.parse(after.text());
         if (old.isEmpty() || now.isEmpty() || old.get().hasDataOf(now.get())) {
             return false;
         }
@@ -163,7 +163,7 @@ final class ValueComparison {
         return true;
     }
 
-    private void addField(String path, Optional<JsonNode> before, Optional<JsonNode> after) {
+    private void addField(String path, Optional<Setting> before, Optional<Setting> after) {
         count++;
         if (parts.size() == ValueChange.MAX_PARTS) {
             return;

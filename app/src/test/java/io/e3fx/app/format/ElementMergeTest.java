@@ -157,8 +157,8 @@ class ElementMergeTest {
 
     /** The elements without their order and numbering. */
     private static List<String> elements(String array) {
-        return JsonNode.parse(array.replaceAll("\"id\":\\d+,", "")).orElseThrow().children().stream()
-                .map(JsonNode::spelling)
+        return JsonSettings.parse(array.replaceAll("\"id\":\\d+,", "")).orElseThrow().children().stream()
+                .map(Setting::spelling)
                 .sorted()
                 .toList();
     }

@@ -75,8 +75,8 @@ class JsonLayoutTest {
         assertThat(JsonLayout.of(nested.apply(Formats.MAX_DEPTH + 1))).isEmpty();
         assertThat(Formats.check(Format.JSON, nested.apply(100_000)))
                 .isEqualTo(new FormatCheck.Unchecked(FormatCheck.Reason.TOO_DEEP));
-        assertThat(JsonLayout.of(values.apply(JsonNode.MAX_VALUES))).isPresent();
-        assertThat(JsonLayout.of(values.apply(JsonNode.MAX_VALUES + 1))).isEmpty();
+        assertThat(JsonLayout.of(values.apply(Setting.MAX_VALUES))).isPresent();
+        assertThat(JsonLayout.of(values.apply(Setting.MAX_VALUES + 1))).isEmpty();
         assertThat(JsonLayout.of("[".repeat(150) + values.apply(50_000) + "]".repeat(150)))
                 .as("too long once indented")
                 .isEmpty();

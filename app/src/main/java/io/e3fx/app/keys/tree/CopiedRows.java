@@ -2,7 +2,7 @@ package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.JsonFields;
-import io.e3fx.app.format.JsonNode;
+import io.e3fx.app.format.Setting;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
@@ -70,7 +70,7 @@ record CopiedRows(List<TreeEntry> rows, List<String> fields, InstantSource clock
                     .orElseGet(() -> ByteKind.of(value) == ByteKind.TEXT ? value.text() : value.base64()));
         } else {
             JsonFields json = JsonFields.of(value);
-            fields.forEach(path -> cells.add(json.get(path).map(JsonNode::text).orElse("")));
+            fields.forEach(path -> cells.add(json.get(path).map(Setting::text).orElse("")));
         }
         cells.add(Integer.toString(value.size()));
         cells.add(expiration

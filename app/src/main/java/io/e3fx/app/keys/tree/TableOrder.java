@@ -1,7 +1,7 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.format.JsonEscapes;
-import io.e3fx.app.format.JsonNode;
+import io.e3fx.app.format.Setting;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.text.NaturalOrder;
 import java.math.BigDecimal;
@@ -39,7 +39,7 @@ public record TableOrder(By by, boolean isDescending) {
             return new Cell("", Optional.of(BigDecimal.valueOf(number)));
         }
 
-        static Cell of(JsonNode field) {
+        static Cell of(Setting field) {
             String text = field.text();
             boolean isNumber = !field.isString()
                     && text.length() <= MAX_DIGITS

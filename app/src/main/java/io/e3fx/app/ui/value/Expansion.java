@@ -3,7 +3,7 @@ package io.e3fx.app.ui.value;
 import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.JsonEscapes;
 import io.e3fx.app.format.JsonLayout;
-import io.e3fx.app.format.JsonNode;
+import io.e3fx.app.format.JsonSettings;
 import io.e3fx.client.Bytes;
 import java.util.Optional;
 
@@ -22,7 +22,7 @@ record Expansion(String text, Optional<JsonLayout> layout, Optional<JsonEscapes>
         Optional<JsonLayout> own = JsonLayout.of(value.text());
         Optional<String> before = baseText(value, base);
         Optional<JsonLayout> layout = own.or(() -> before.filter(JsonLayout::isCandidate)
-                .filter(_ -> JsonNode.parse(value.text()).isEmpty())
+                .filter(_ -> JsonSettings.parse(value.text()).isEmpty())
                 .flatMap(JsonLayout::of));
         String spelled = own.map(JsonLayout::formatted).orElse(value.text());
         String text = JsonEscapes.readable(spelled);

@@ -131,59 +131,88 @@ final class EnvFile implements FormatDefinition {
 
     private static void read(Reader in, EntryCollector entries) throws IOException, InvalidFileException {
         Set<Integer> assigned = new HashSet<>();
+        read(in, (variable, spelling, line) -> add(variable, spelling, line, assigned, entries));
+    }
+
+    /** Receives each variable, with the text from its equals sign to the end of its value. */
+    interface Listener {
+        void accept(Assignment variable, String spelling, int line) throws InvalidFileException;
+    }
+
+    static void read(Reader in, Listener listener) throws IOException, InvalidFileException {
         int line = 1;
+        int offset = 0;
         for (StringBuilder text = new StringBuilder(); appendLine(in, text, line); text.setLength(0)) {
             String content = text.toString().strip();
             if (!content.isEmpty() && !content.startsWith("#")) {
-                readVariable(in, text, line, assigned, entries);
+                Assignment variable = readVariable(in, text, line);
+                listener.accept(variable.movedBy(offset), spelling(variable, text), line);
             }
             line += (int) text.chars().filter(c -> c == '\n').count();
+            offset += text.length();
         }
+    }
+
+    private static String spelling(Assignment variable, StringBuilder text) {
+        return text.substring(text.indexOf("=", variable.nameEnd()) + 1, variable.to());
     }
 
     /**
      * Reads the variable assignment whose first line is in {@code text}. If a quoted value spans several lines, reads
      * those lines from {@code in} and appends them to {@code text}.
-     *
-     * @param assigned the hash codes of the first names, which bounds the memory
      */
-    private static void readVariable(
-            Reader in, StringBuilder text, int line, Set<Integer> assigned, EntryCollector entries)
+    private static Assignment readVariable(Reader in, StringBuilder text, int line)
             throws IOException, InvalidFileException {
         Matcher start = START.matcher(text);
         if (!start.lookingAt()) {
             throw new InvalidFileException(Fault.NO_NAME, line);
         }
         String name = start.group(1);
-        if (assigned.size() < FileLimits.MAX_KEYS) {
-            assigned.add(name.hashCode());
-        }
         char quote = start.end() < text.length() ? text.charAt(start.end()) : ' ';
         if (quote == '`') {
             // Node's dotenv reads a quote, docker compose an ordinary character, and a shell a command.
             throw new InvalidFileException(Fault.BACKTICKS, line);
         }
         if (quote != '\'' && quote != '"') {
-            String value = COMMENT.matcher(text.substring(start.start(2))).replaceFirst("");
-            entries.add(new FileEntry(name, value.strip()), line);
-            reportReference(name, value, assigned, entries);
-            if (APPARENT_COMMENT.matcher(value).find()) {
-                entries.addLoss(Loss.APPARENT_COMMENT, name);
-            }
-            return;
+            String padded = COMMENT.matcher(text.substring(start.start(2))).replaceFirst("");
+            String value = padded.strip();
+            int from = start.start(2) + padded.indexOf(value);
+            return new Assignment(name, start.start(1), start.end(1), value, from, from + value.length());
         }
         int close = findClosingQuote(in, text, start.end(), line);
         if (!AFTER_QUOTE.matcher(text.substring(close + 1).strip()).lookingAt()) {
             throw new InvalidFileException(Fault.UNCLOSED, line);
         }
-        String value = text.substring(start.end() + 1, close);
-        entries.add(new FileEntry(name, quote == '"' ? unescaped(value) : value), line);
-        if (quote == '"') {
-            reportReference(name, ESCAPE.matcher(value).replaceAll(" "), assigned, entries);
+        String content = text.substring(start.end() + 1, close);
+        String value = quote == '"' ? unescaped(content) : content;
+        return new Assignment(name, start.start(1), start.end(1), value, start.end(), close + 1);
+    }
+
+    /**
+     * Adds a variable, and reports what other readers may read differently.
+     *
+     * @param assigned the hash codes of the first names, which bounds the memory
+     */
+    private static void add(
+            Assignment variable, String spelling, int line, Set<Integer> assigned, EntryCollector entries)
+            throws InvalidFileException {
+        String name = variable.name();
+        if (assigned.size() < FileLimits.MAX_KEYS) {
+            assigned.add(name.hashCode());
         }
-        // Warn that \n, \r and \t are ambiguous: most dotenv readers expand these escapes, but a shell does not.
-        if (quote == '"' && ESCAPE.matcher(value).results().anyMatch(escape -> "nrt".contains(escape.group(1)))) {
-            entries.addLoss(Loss.ESCAPES, name);
+        entries.add(new FileEntry(name, variable.value()), line);
+        boolean isUnquoted = spelling.strip().equals(variable.value());
+        if (isUnquoted) {
+            reportReference(name, spelling, assigned, entries);
+            if (APPARENT_COMMENT.matcher(spelling).find()) {
+                entries.addLoss(Loss.APPARENT_COMMENT, name);
+            }
+        } else if (spelling.endsWith("\"")) {
+            reportReference(name, ESCAPE.matcher(spelling).replaceAll(" "), assigned, entries);
+            // Warn that \n, \r and \t are ambiguous: most dotenv readers expand these escapes, but a shell does not.
+            if (ESCAPE.matcher(spelling).results().anyMatch(escape -> "nrt".contains(escape.group(1)))) {
+                entries.addLoss(Loss.ESCAPES, name);
+            }
         }
     }
 

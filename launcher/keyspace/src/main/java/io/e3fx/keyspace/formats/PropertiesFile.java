@@ -106,10 +106,19 @@ final class PropertiesFile implements FormatDefinition {
     private static void read(BufferedReader text, boolean needsEqualsSigns, EntryCollector entries)
             throws IOException, InvalidFileException {
         entries.beginFlat();
+        read(text.lines().iterator(), (entry, first, _) -> add(entry, first, needsEqualsSigns, entries));
+    }
+
+    /** Receives each entry's lines, which end with LF, and their 1-based numbers. */
+    interface Listener {
+        void accept(String entry, int firstLine, int lastLine) throws IOException, InvalidFileException;
+    }
+
+    static void read(Iterator<String> lines, Listener listener) throws IOException, InvalidFileException {
         StringBuilder entry = new StringBuilder();
         int number = 0;
         int first = 0;
-        for (Iterator<String> lines = text.lines().iterator(); lines.hasNext(); ) {
+        while (lines.hasNext()) {
             String line = lines.next();
             number++;
             if (entry.isEmpty() && NO_ENTRY.matcher(line).matches()) {
@@ -119,7 +128,7 @@ final class PropertiesFile implements FormatDefinition {
             FileLimits.requireEntry((long) entry.length() + line.length(), first);
             entry.append(line).append('\n');
             if (!endsInEscape(line) || !lines.hasNext()) {
-                add(entry.toString(), first, needsEqualsSigns, entries);
+                listener.accept(entry.toString(), first, number);
                 entry.setLength(0);
             }
         }
@@ -152,7 +161,7 @@ final class PropertiesFile implements FormatDefinition {
         }
     }
 
-    private static Properties load(String entry, int line) throws InvalidFileException {
+    static Properties load(String entry, int line) throws InvalidFileException {
         Properties loaded = new Properties();
         try {
             loaded.load(new StringReader(entry));

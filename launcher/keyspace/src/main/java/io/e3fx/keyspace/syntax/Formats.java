@@ -4,7 +4,9 @@ import java.io.Reader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import tools.jackson.core.JacksonException;
 
@@ -57,6 +59,16 @@ public final class Formats {
     /** Returns what the parser reports of a value for which {@link #checkSyntax} returns {@code Valid}. */
     public static List<Part> parts(Format format, String value) {
         return rules(format).orElseThrow().parts(value);
+    }
+
+    /** Like {@link #checkSyntax} for YAML of any length, and reports each event before the first error. */
+    public static FormatCheck readYaml(String value, Consumer<Event> listener) {
+        return Yaml.read(value, listener);
+    }
+
+    /** Whether every version of YAML reads this as a string even without quotes. */
+    public static boolean isYamlString(String plainScalar) {
+        return Yaml.isText(plainScalar);
     }
 
     /** Describes a JSON parser's error as {@link #check} does. */

@@ -103,6 +103,10 @@ final class Yaml implements FormatRules {
         return checkSyntax(value, _ -> {});
     }
 
+    static FormatCheck read(String value, Consumer<Event> listener) {
+        return checkSyntax(value, event -> listener.accept(normalize(event)));
+    }
+
     private static FormatCheck checkSyntax(String value, Consumer<Event> listener) {
         try {
             Set<String> anchors = new HashSet<>();
@@ -395,7 +399,7 @@ final class Yaml implements FormatRules {
      * Whether every YAML version parses the value as a string even without quotes, rather than as a number, a boolean
      * or another type.
      */
-    private static boolean isText(String value) {
+    static boolean isText(String value) {
         return value.length() > MAX_NUMBER_LENGTH || !NON_STRING.matcher(value).matches();
     }
 

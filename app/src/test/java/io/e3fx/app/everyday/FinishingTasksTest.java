@@ -341,7 +341,7 @@ class FinishingTasksTest extends EditorWindow {
         long revision = cluster.revision();
 
         replaceInResults("hunter2", "s3$cret");
-        driver.expect("the key that is left out", () -> driver.shows("The value has no match"));
+        driver.expect("the key that is left out", () -> driver.shows("The value does not contain this text"));
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         assertThat(cluster.revision()).isEqualTo(revision);
         assertThat(driver.showsPartly("“$” may be misread")).isTrue();

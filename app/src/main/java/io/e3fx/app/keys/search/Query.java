@@ -2,9 +2,11 @@ package io.e3fx.app.keys.search;
 
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.JsonEscapes;
+import io.e3fx.app.format.Setting;
+import io.e3fx.app.format.SettingQuery;
+import io.e3fx.app.format.SyntaxErrors;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.ui.text.TimedPattern;
-import io.e3fx.app.ui.text.ValueMatcher;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.KeyNode;
@@ -12,12 +14,14 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.kubernetes.Decryption;
 import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The criteria of a cluster search, all of which must match. Immutable.
  *
  * @param pattern the pattern for names or values; absent to match any
+ * @param setting matches values in addition to the pattern
  * @param glob matches names in addition to the pattern, which takes a star literally
  * @param path matches the names of all keys below it, in addition to the pattern
  * @param place whether names, values or both are searched
@@ -27,6 +31,7 @@ import java.util.Optional;
  */
 record Query(
         Optional<TimedPattern> pattern,
+        Optional<SettingQuery> setting,
         Optional<Glob> glob,
         Optional<TypedPath> path,
         Place place,
@@ -55,10 +60,11 @@ record Query(
      * @param maxTtl the maximum remaining TTL; absent to include keys without a TTL
      * @param minBytes the minimum value size; 0 also matches directories
      * @param changedAfter matches only keys modified after this revision; 0 matches all
+     * @param wantsSyntaxError matches only values that have one
      */
-    record Filter(Optional<Duration> maxTtl, long minBytes, long changedAfter) {
+    record Filter(Optional<Duration> maxTtl, long minBytes, long changedAfter, boolean wantsSyntaxError) {
         /** Matches everything. */
-        static final Filter NONE = new Filter(Optional.empty(), 0, 0);
+        static final Filter NONE = new Filter(Optional.empty(), 0, 0, /* wantsSyntaxError= */ false);
     }
 
     /** Matching the pattern against a name or value timed out. */
@@ -75,21 +81,20 @@ record Query(
         }
     }
 
-    /** The maximum context before the match in an excerpt. */
-    private static final int CHARACTERS_BEFORE = 45;
-
     /**
      * Whether the search must read values. A search with a TTL filter must, because it needs the leases, and keys-only
      * ranges omit them since etcd 3.7.
      */
     boolean wantsValues() {
-        return wantsTtl() || filter.minBytes() > 0 || (pattern.isPresent() && place != Place.NAMES);
+        boolean filtersValues = wantsTtl() || filter.minBytes() > 0 || filter.wantsSyntaxError();
+        return filtersValues || (pattern.isPresent() && place != Place.NAMES);
     }
 
     /** Returns this query with a glob or a path that may start at any segment of a name. */
     Query unanchored() {
         return new Query(
                 pattern,
+                setting,
                 glob.map(old -> new Glob(old.text(), separator, old.caseRule(), /* isAnchored= */ false)),
                 path.map(old -> new TypedPath(old.text(), /* isAnchored= */ false)),
                 place,
@@ -99,7 +104,7 @@ record Query(
     }
 
     Query decryptingWith(EncryptionKeys keys) {
-        return new Query(pattern, glob, path, place, separator, filter, keys);
+        return new Query(pattern, setting, glob, path, place, separator, filter, keys);
     }
 
     /** Returns the prefix of every key that can match; empty if any key can. */
@@ -153,24 +158,68 @@ record Query(
         if (!isLarge) {
             return Optional.empty();
         }
+        Optional<Hit> hit = hitByText(node);
+        if (hit.isEmpty() || !filter.wantsSyntaxError()) {
+            return hit;
+        }
+        boolean isInValue = !hit.get().match().equals(Hit.Match.NONE);
+        return syntaxError(node).map(error -> isInValue ? hit.get() : error.in(node));
+    }
+
+    private static Optional<Excerpt> syntaxError(KeyNode node) {
+        return node.value()
+                .filter(value -> ByteKind.of(value) == ByteKind.TEXT)
+                .map(Bytes::text)
+                .flatMap(text -> SyntaxErrors.of(name(node), text).map(error -> Excerpt.of(text, error)));
+    }
+
+    private static String name(KeyNode node) {
+        return node.path().bytes().text();
+    }
+
+    private Optional<Hit> hitByText(KeyNode node) {
         if (pattern.isEmpty() || (place != Place.VALUES && isInName(node))) {
             return Optional.of(Hit.of(node, wantsValues() ? preview(node) : ""));
         }
         if (place == Place.NAMES || node.value().isEmpty()) {
             return Optional.empty();
         }
-        String stored = readable(node);
+        ByteKind kind = ByteKind.of(node.value().get());
+        String stored = readable(node, kind);
         String shown = JsonEscapes.readable(stored);
-        Optional<Hit> hit = find(node, shown);
-        // The query may spell out an escape.
-        return shown.equals(stored) ? hit : hit.or(() -> find(node, stored));
+        Optional<Excerpt> found = find(node, shown);
+        if (found.isEmpty() && !shown.equals(stored)) {
+            // The query may spell out an escape.
+            found = find(node, stored);
+        }
+        return found.or(() -> findSetting(node, kind, shown)).map(excerpt -> excerpt.in(node));
     }
 
-    private Optional<Hit> find(KeyNode node, String text) {
+    private Optional<Excerpt> findSetting(KeyNode node, ByteKind kind, String text) {
+        if (setting.isEmpty()) {
+            return Optional.empty();
+        }
+        SettingQuery wanted = setting.get();
+        List<Setting> found = switch (kind) {
+            case TEXT, OTHER, GZIP -> wanted.find(name(node), text);
+            // An object is shown as YAML, whatever its name.
+            case KUBERNETES, KUBERNETES_JSON -> wanted.find("", text);
+            case ENCRYPTED -> wanted.find("", text.substring(text.indexOf('\n') + 1));
+            case PROTOBUF -> List.of();
+        };
+        return found.stream().findFirst().map(first -> Excerpt.of(first, wanted.hasValue()));
+    }
+
+    private Optional<Excerpt> find(KeyNode node, String text) {
         return pattern.orElseThrow()
                 .withValueMatcher(
                         text,
-                        matcher -> matcher.find() ? Optional.of(hitInValue(node, matcher)) : Optional.<Hit>empty())
+                        matcher -> matcher.find()
+                                ? Optional.of(Excerpt.of(
+                                        matcher.matchedText(),
+                                        matcher.startInMatchedText(),
+                                        matcher.endInMatchedText()))
+                                : Optional.<Excerpt>empty())
                 .orElseThrow(() -> new TooSlowException(node.path()));
     }
 
@@ -182,7 +231,7 @@ record Query(
         if (anchoredPath().filter(node.path().bytes()::startsWith).isPresent()) {
             return true;
         }
-        String name = node.path().bytes().text();
+        String name = name(node);
         if (glob.isPresent() && glob.get().matches(name, node instanceof DirectoryNode)) {
             return true;
         }
@@ -212,14 +261,14 @@ record Query(
     private String preview(KeyNode node) {
         Bytes value = node.value().orElse(Bytes.EMPTY);
         return ByteKind.of(value) == ByteKind.GZIP
-                ? TreeEntry.valuePreview(JsonEscapes.readable(readable(node)))
+                ? TreeEntry.valuePreview(JsonEscapes.readable(readable(node, ByteKind.GZIP)))
                 : TreeEntry.valuePreview(value);
     }
 
     /** Returns the text to search: the value, decoded as it is for display. */
-    private String readable(KeyNode node) {
+    private String readable(KeyNode node, ByteKind kind) {
         Bytes value = node.value().orElse(Bytes.EMPTY);
-        return switch (ByteKind.of(value)) {
+        return switch (kind) {
             case TEXT, OTHER -> value.text();
             case ENCRYPTED ->
                 ByteKind.summary(value).orElseThrow()
@@ -230,21 +279,5 @@ record Query(
             case PROTOBUF -> ByteKind.readable(value) + value.text();
             case GZIP, KUBERNETES, KUBERNETES_JSON -> ByteKind.readable(value, node.modRevision());
         };
-    }
-
-    private static Hit hitInValue(KeyNode node, ValueMatcher matcher) {
-        String value = matcher.matchedText();
-        int start = matcher.startInMatchedText();
-        int from = Math.max(value.lastIndexOf('\n', start - 1) + 1, start - CHARACTERS_BEFORE);
-        if (from < start && Character.isLowSurrogate(value.charAt(from))) {
-            from++;
-        }
-        String lead = from > 0 ? "\u2026 " : "";
-        // A preview collapses whitespace, so offsets are measured in previews. The dot keeps a space before the match.
-        int first = TreeEntry.valuePreview(value.substring(from, start) + ".").length() - 1;
-        int end = TreeEntry.valuePreview(value.substring(from, matcher.endInMatchedText()))
-                .length();
-        Hit.Match match = first < end ? new Hit.Match(lead.length() + first, lead.length() + end) : Hit.Match.NONE;
-        return Hit.of(node, lead + TreeEntry.valuePreview(value.substring(from)), match);
     }
 }

@@ -43,6 +43,7 @@ final class SearchForm extends VBox {
     private final Property<SearchInput.Lifetime> lifetime;
     private final Property<SearchInput.Size> size;
     private final Property<SearchInput.Change> change;
+    private final Property<Boolean> wantsSyntaxError;
     private final Property<Hit.Order> order;
     private TreePath top;
     private boolean isResetting;
@@ -63,12 +64,13 @@ final class SearchForm extends VBox {
         options.setMinWidth(USE_PREF_SIZE);
         directory = new SimpleObjectProperty<>(top);
         chip("directory", directory, () -> this.top, key -> texts.get("search.below", key.toString()));
-        matchesCase = caseToggle();
+        matchesCase = toggle("case", "find.case");
         isRegex = regexToggle();
         place = choice("place", Query.Place.values());
         lifetime = choice("lifetime", SearchInput.Lifetime.values());
         size = choice("size", SearchInput.Size.values());
         change = choice("change", SearchInput.Change.values());
+        wantsSyntaxError = toggle("broken", "search.broken");
         order = choice("order", Hit.Order.values());
         queryField.textProperty().subscribe((_, _) -> report(Trigger.TYPING));
         queryField.selectionProperty().subscribe((_, selected) -> {
@@ -77,7 +79,7 @@ final class SearchForm extends VBox {
                 beforeDiscard.run();
             }
         });
-        Stream.of(directory, matchesCase, isRegex, place, lifetime, size, change)
+        Stream.of(directory, matchesCase, isRegex, place, lifetime, size, change, wantsSyntaxError)
                 .forEach(option -> option.subscribe((_, _) -> report(Trigger.REQUEST)));
         chips.getStyleClass().add("search-chips");
         getChildren()
@@ -101,7 +103,8 @@ final class SearchForm extends VBox {
                 matchesCase.getValue() ? TimedPattern.Case.EXACT : TimedPattern.Case.IGNORED,
                 isRegex.getValue() ? TimedPattern.Kind.EXPRESSION : TimedPattern.Kind.WORDS,
                 place.getValue(),
-                new SearchInput.Choices(lifetime.getValue(), size.getValue(), change.getValue()));
+                new SearchInput.Choices(
+                        lifetime.getValue(), size.getValue(), change.getValue(), wantsSyntaxError.getValue()));
     }
 
     RecentSearches.Entry entry() {
@@ -130,6 +133,9 @@ final class SearchForm extends VBox {
         addLabel(labels, "lifetime", input.choices().lifetime(), SearchInput.Lifetime.ANY);
         addLabel(labels, "size", input.choices().size(), SearchInput.Size.ANY);
         addLabel(labels, "change", input.choices().change(), SearchInput.Change.ANY);
+        if (input.choices().wantsSyntaxError()) {
+            labels.add(texts.get("search.broken"));
+        }
         addLabel(labels, "order", entry.order(), Hit.Order.KEY);
         return labels;
     }
@@ -191,6 +197,7 @@ final class SearchForm extends VBox {
         lifetime.setValue(input.choices().lifetime());
         size.setValue(input.choices().size());
         change.setValue(input.choices().change());
+        wantsSyntaxError.setValue(input.choices().wantsSyntaxError());
         isResetting = false;
     }
 
@@ -227,10 +234,10 @@ final class SearchForm extends VBox {
         }
     }
 
-    private Property<Boolean> caseToggle() {
-        CheckMenuItem item = new CheckMenuItem(texts.get("find.case"));
+    private Property<Boolean> toggle(String name, String textKey) {
+        CheckMenuItem item = new CheckMenuItem(texts.get(textKey));
         options.getItems().add(item);
-        chip("case", item.selectedProperty(), _ -> item.getText());
+        chip(name, item.selectedProperty(), _ -> item.getText());
         return item.selectedProperty();
     }
 

@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.search;
 
+import io.e3fx.app.format.SettingQuery;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
@@ -23,8 +24,8 @@ record SearchInput(
         Choices choices) {
 
     /** The additional filters. Immutable. */
-    record Choices(Lifetime lifetime, Size size, Change change) {
-        static final Choices ANY = new Choices(Lifetime.ANY, Size.ANY, Change.ANY);
+    record Choices(Lifetime lifetime, Size size, Change change, boolean wantsSyntaxError) {
+        static final Choices ANY = new Choices(Lifetime.ANY, Size.ANY, Change.ANY, /* wantsSyntaxError= */ false);
     }
 
     /** The maximum remaining TTL. */
@@ -69,6 +70,11 @@ record SearchInput(
         return text.isEmpty() && !hasFilter();
     }
 
+    /** Whether the text is looked for in values. */
+    boolean searchesValues() {
+        return place != Query.Place.NAMES && !text.isEmpty();
+    }
+
     SearchInput inNames() {
         return new SearchInput(directory, text, caseRule, kind, Query.Place.NAMES, choices);
     }
@@ -88,6 +94,13 @@ record SearchInput(
             return false;
         }
         return text.indexOf(separator) >= 0 || isAbsolute(separator);
+    }
+
+    /** Returns the setting that the text names, which is searched in addition to the text. */
+    Optional<SettingQuery> setting() {
+        return kind == TimedPattern.Kind.WORDS
+                ? SettingQuery.parse(text, caseRule == TimedPattern.Case.IGNORED)
+                : Optional.empty();
     }
 
     private boolean hasFilter() {
@@ -129,6 +142,7 @@ record SearchInput(
     Query query(char separator, long openedRevision) {
         return new Query(
                 text.isEmpty() ? Optional.empty() : Optional.of(TimedPattern.of(text, caseRule, kind)),
+                setting(),
                 isGlob() ? Optional.of(new Glob(text, separator, caseRule, isAbsolute(separator))) : Optional.empty(),
                 filteredPath(separator),
                 place,
@@ -136,7 +150,8 @@ record SearchInput(
                 new Query.Filter(
                         choices.lifetime().maxTtl,
                         choices.size().minBytes,
-                        choices.change() == Change.ANY ? 0 : openedRevision),
+                        choices.change() == Change.ANY ? 0 : openedRevision,
+                        choices.wantsSyntaxError()),
                 EncryptionKeys.NONE);
     }
 }

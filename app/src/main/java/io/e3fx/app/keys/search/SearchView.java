@@ -218,11 +218,10 @@ final class SearchView extends BorderPane {
     }
 
     private void updateReplace(Node link) {
-        SearchInput input = form.input();
-        boolean searchesValues =
-                input.place() != Query.Place.NAMES && !input.text().isEmpty();
         boolean hasResults = !list.getItems().isEmpty() && !(model.state() instanceof State.Waiting);
-        Nodes.show(link, searchesValues && hasResults && !page.session().isSnapshot());
+        Nodes.show(
+                link,
+                form.input().searchesValues() && hasResults && !page.session().isSnapshot());
         List<Hit> hits = selection.isEmpty() ? list.getItems() : selection.getSelectedItems();
         link.setDisable(model.state() instanceof State.Running || hits.stream().allMatch(Hit::isDirectory));
     }

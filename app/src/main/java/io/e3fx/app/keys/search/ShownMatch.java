@@ -1,9 +1,15 @@
 package io.e3fx.app.keys.search;
 
+import io.e3fx.app.format.Setting;
+import io.e3fx.app.format.SettingQuery;
 import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.page.Page;
+import io.e3fx.app.ui.text.Spans;
 import io.e3fx.app.ui.value.Finder;
 import io.e3fx.client.tree.TreePath;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 
@@ -23,7 +29,8 @@ final class ShownMatch {
     }
 
     void select(Hit hit, SearchInput input) {
-        key = hit.match().equals(Hit.Match.NONE) ? Optional.empty() : Optional.of(hit.key());
+        boolean hasMatch = !hit.match().equals(Hit.Match.NONE) && input.searchesValues();
+        key = hasMatch ? Optional.of(hit.key()) : Optional.empty();
         pending = Optional.of(input);
         update();
     }
@@ -34,10 +41,38 @@ final class ShownMatch {
             return;
         }
         if (state.shown().isPresent() && state.path().equals(key)) {
-            pending.ifPresent(input -> finder.reveal(input.text(), input.caseRule(), input.kind()));
+            pending.ifPresent(input -> reveal(input, key.orElseThrow()));
         } else {
             finder.endReveal();
         }
         pending = Optional.empty();
+    }
+
+    private void reveal(SearchInput input, TreePath shown) {
+        Optional<SettingQuery> setting = input.setting();
+        String name = shown.bytes().text();
+        finder.reveal(
+                input.text(),
+                input.caseRule(),
+                input.kind(),
+                text -> setting.map(wanted -> places(wanted, name, text)).orElse(Spans.none()));
+    }
+
+    /** Returns the names of the matching settings, and their values if those were asked for. */
+    private static Spans places(SettingQuery wanted, String name, String text) {
+        List<Setting> named = wanted.find(name, text);
+        // A Kubernetes object is shown as YAML, whatever its name.
+        List<Setting> found = new ArrayList<>(named.isEmpty() ? wanted.find("", text) : named);
+        found.sort(Comparator.comparingInt(Setting::start));
+        Spans.Builder places = new Spans.Builder(found.size());
+        int end = 0;
+        for (Setting setting : found) {
+            if (setting.start() >= end) {
+                boolean isElement = setting.nameEnd() == setting.start();
+                end = wanted.hasValue() || isElement ? setting.to() : setting.nameEnd();
+                places.add(setting.start(), end, 0);
+            }
+        }
+        return places.build();
     }
 }

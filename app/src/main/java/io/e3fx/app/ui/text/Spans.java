@@ -77,6 +77,24 @@ public final class Spans {
         return moved.build();
     }
 
+    /** Returns these spans, and the others that overlap none of them. */
+    public Spans with(Spans others) {
+        Builder all = new Builder(count + others.count);
+        int own = 0;
+        for (int other = 0; other < others.count; other++) {
+            for (; own < count && to[own] <= others.from[other]; own++) {
+                all.add(from[own], to[own], kinds[own]);
+            }
+            if (own == count || others.to[other] <= from[own]) {
+                all.add(others.from[other], others.to[other], others.kinds[other]);
+            }
+        }
+        for (; own < count; own++) {
+            all.add(from[own], to[own], kinds[own]);
+        }
+        return all.build();
+    }
+
     /** Collects spans in ascending order. */
     public static final class Builder {
         private int[] from;

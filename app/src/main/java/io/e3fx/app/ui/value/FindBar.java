@@ -5,8 +5,10 @@ import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.text.Spans;
 import io.e3fx.app.ui.value.FindViewModel.Findings;
 import io.e3fx.icons.Icon;
+import java.util.function.Function;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -89,10 +91,10 @@ final class FindBar extends VBox implements AutoCloseable {
         query.selectAll();
     }
 
-    void reveal(TextSearch search) {
+    void reveal(TextSearch search, Function<String, Spans> others) {
         Nodes.show(replaceRow, false);
         Nodes.show(this, true);
-        model.reveal(search);
+        model.reveal(search, others);
     }
 
     void endReveal() {

@@ -7,6 +7,7 @@ import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.app.ui.value.TextSearch.Result;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
@@ -57,6 +58,10 @@ final class FindViewModel implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Findings> findings = new ReadOnlyObjectWrapper<>(Findings.NONE);
     private final ReadOnlyIntegerWrapper skippedCount = new ReadOnlyIntegerWrapper();
     private final Subscription subscription;
+
+    /** Finds what a search of the cluster matched besides the query's text. Replace is not offered while it applies. */
+    private Function<String, Spans> others = _ -> Spans.none();
+
     private String searched = "";
     private Step pendingStep = Step.NONE;
     private int origin;
@@ -100,6 +105,7 @@ final class FindViewModel implements AutoCloseable {
 
     /** Starts searching from the cursor. A short single-line selection becomes the query. */
     void open() {
+        others = _ -> Spans.none();
         isOpen = true;
         TextBuffer.State now = buffer.stateProperty().get();
         origin = now.from();
@@ -111,17 +117,19 @@ final class FindViewModel implements AutoCloseable {
     }
 
     /** Selects the first match of this search. The text may still be empty while its value is being decoded. */
-    void reveal(TextSearch wanted) {
+    void reveal(TextSearch wanted, Function<String, Spans> otherMatches) {
         end();
         query.set(wanted.query());
         matchesCase.set(wanted.caseRule() == TimedPattern.Case.EXACT);
         isRegex.set(wanted.kind() == TimedPattern.Kind.EXPRESSION);
+        others = otherMatches;
         isOpen = true;
         search(Step.REVEAL, Duration.ZERO);
     }
 
     /** Stops searching and clears the highlights. */
     void end() {
+        others = _ -> Spans.none();
         isOpen = false;
         searching.cancel();
         replacing.cancel();
@@ -193,6 +201,7 @@ final class FindViewModel implements AutoCloseable {
     }
 
     private void queryChanged() {
+        others = _ -> Spans.none();
         skippedCount.set(0);
         if (isOpen) {
             search(Step.FIRST, DEBOUNCE);
@@ -213,11 +222,12 @@ final class FindViewModel implements AutoCloseable {
         pendingStep = step;
         String text = buffer.text();
         TextSearch search = search();
+        Function<String, Spans> more = others;
         Findings now = findings.get();
         findings.set(new Findings(now.matches(), -1, now.isTruncated(), Optional.empty(), true));
         searching.request(
                 delay,
-                () -> search.find(text),
+                () -> search.find(text, more.apply(text)),
                 result -> {
                     searched = text;
                     publish(result);

@@ -5,6 +5,7 @@ import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.text.Spans;
 import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.app.ui.text.TimedPattern;
+import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
@@ -78,9 +79,14 @@ public final class Finder implements AutoCloseable {
         bar.get().prompt(false);
     }
 
-    /** Opens the find bar at the first match of this query, without moving the focus. */
-    public void reveal(String query, TimedPattern.Case caseRule, TimedPattern.Kind kind) {
-        bar.get().reveal(new TextSearch(query, caseRule, kind));
+    /**
+     * Opens the find bar at the first match of this query, without moving the focus.
+     *
+     * @param others finds further matches in the background, until the user opens the bar or changes the query
+     */
+    public void reveal(
+            String query, TimedPattern.Case caseRule, TimedPattern.Kind kind, Function<String, Spans> others) {
+        bar.get().reveal(new TextSearch(query, caseRule, kind), others);
     }
 
     /** Closes the find bar, unless the user has opened it. */

@@ -63,6 +63,14 @@ record TextSearch(String query, Case caseRule, Kind kind) {
         });
     }
 
+    /** Like {@link #find(String)}, and adds those other matches that overlap none of the query's. */
+    Result find(String text, Spans others) {
+        Result result = find(text);
+        return result instanceof Result.Found found
+                ? new Result.Found(found.matches().with(others), found.isTruncated())
+                : result;
+    }
+
     /**
      * Returns the replacement text for the match between {@code from} and {@code to}. Returns
      * {@link Result.LimitExceeded} if the query no longer matches exactly there.

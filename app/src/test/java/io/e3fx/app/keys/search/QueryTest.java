@@ -50,7 +50,7 @@ class QueryTest {
     }
 
     private static Query choices(Lifetime lifetime, Size size, Change change) {
-        Choices choices = new Choices(lifetime, size, change);
+        Choices choices = new Choices(lifetime, size, change, false);
         return new SearchInput(TreePath.ROOT, "", Case.EXACT, Kind.WORDS, Place.NAMES, choices).query('/', 100);
     }
 
@@ -149,6 +149,38 @@ class QueryTest {
     }
 
     @Test
+    void findsSettingsBesidesTheText() {
+        Query seven = words("\"id\":\"7\"", Place.VALUES);
+        assertThat(excerpt(seven, key("/a", "{\"up\":{\"id\":7}}"))).contains("up.id: 7");
+        assertThat(excerpt(words("id: 7", Place.VALUES), key("/a", "id: 71\nb: 1")))
+                .contains("id: 71 b: 1");
+        assertThat(words("id = 7", Place.NAMES).hit(key("/a", "{\"id\":7}"))).isEmpty();
+        assertThat(expression("id = 7", Place.VALUES).hit(key("/a", "{\"id\":7}")))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /a      | {"a":1 "b":2}  | "
+            /a      | {"a":[1,2~~    | 2
+            /a.json | {"a":"\uD83D\uDE00 | \uD83D\uDE00
+            /a.yaml | a: 1~b: c: d   | :
+            /a.toml | a = 1~b = = 2  | =
+            /a      | {"a":1}        |
+            /a.yaml | a: {{ .A }}~b: 1 |
+            /a      | a sentence     |
+            """)
+    void marksASyntaxError(String name, String value, String marked) {
+        Choices broken = new Choices(Lifetime.ANY, Size.ANY, Change.ANY, true);
+        Query query = new SearchInput(TreePath.ROOT, "", Case.EXACT, Kind.WORDS, Place.NAMES, broken).query('/', 0);
+
+        assertThat(query.hit(key(name, value.replace('~', '\n')))
+                        .map(hit -> hit.excerpt()
+                                .substring(hit.match().start(), hit.match().end())))
+                .isEqualTo(Optional.ofNullable(marked));
+    }
+
+    @Test
     void appliesSelectedFilters() {
         KeyNode soon = node("/a", Optional.of("v"), Optional.of(Duration.ofMinutes(5)), 50);
         KeyNode stays = key("/b", "x".repeat(1024));
@@ -187,6 +219,8 @@ class QueryTest {
 
         assertThat(words("type: Opaque", Place.VALUES).hit(secret)).isPresent();
         assertThat(words("hunter2", Place.VALUES).hit(secret)).isEmpty();
+        assertThat(words("type = Opaque", Place.VALUES).hit(secret)).isPresent();
+        assertThat(words("password = hunter2", Place.VALUES).hit(secret)).isEmpty();
     }
 
     @Test

@@ -25,7 +25,7 @@ public record SearchDriver(List<TreePath> keys, boolean hasUnreadable) {
 
     private static SearchDriver run(KeyAccess store, String words, Query.Place place, SearchInput.Lifetime lifetime)
             throws EtcdException, InterruptedException {
-        var choices = new SearchInput.Choices(lifetime, SearchInput.Size.ANY, SearchInput.Change.ANY);
+        var choices = new SearchInput.Choices(lifetime, SearchInput.Size.ANY, SearchInput.Change.ANY, false);
         var input =
                 new SearchInput(TreePath.ROOT, words, TimedPattern.Case.EXACT, TimedPattern.Kind.WORDS, place, choices);
         Search search = new Search(input.query(TreePath.SLASH, 0), TreePath.ROOT, Optional.empty(), () -> {});

@@ -126,7 +126,7 @@ class SearchViewModelTest {
     }
 
     private List<String> findLarge(String path, Place place) {
-        Choices large = new Choices(SearchInput.Lifetime.ANY, SearchInput.Size.KIB_1, SearchInput.Change.ANY);
+        Choices large = new Choices(SearchInput.Lifetime.ANY, SearchInput.Size.KIB_1, SearchInput.Change.ANY, false);
         search(new SearchInput(TreePath.ROOT, path, Case.IGNORED, Kind.WORDS, place, large));
         deliverHits();
         return found();
@@ -218,7 +218,7 @@ class SearchViewModelTest {
         type("/service/*");
         watch(keys.put("/service/new/leader", "", Duration.ofMinutes(5)));
         assertThat(found()).containsExactly("/service/a", "/service/b", "/service/new");
-        Choices hour = new Choices(SearchInput.Lifetime.HOUR, SearchInput.Size.ANY, SearchInput.Change.ANY);
+        Choices hour = new Choices(SearchInput.Lifetime.HOUR, SearchInput.Size.ANY, SearchInput.Change.ANY, false);
         search(new SearchInput(TreePath.ROOT, "/s*/*/leader", Case.EXACT, Kind.WORDS, Place.NAMES, hour));
         deliverHits();
         assertThat(found()).containsExactly("/service/new/leader");
@@ -370,7 +370,8 @@ class SearchViewModelTest {
         keys.put("/app/a", "");
         model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
         keys.put("/app", "");
-        Choices changed = new Choices(SearchInput.Lifetime.ANY, SearchInput.Size.ANY, SearchInput.Change.SINCE_OPENED);
+        Choices changed =
+                new Choices(SearchInput.Lifetime.ANY, SearchInput.Size.ANY, SearchInput.Change.SINCE_OPENED, false);
         search(new SearchInput(TreePath.ROOT, "", Case.IGNORED, Kind.WORDS, Place.NAMES, changed));
         deliverHits();
         assertThat(model.resultsProperty().get().hits())
@@ -413,7 +414,7 @@ class SearchViewModelTest {
         use(ApiVersion.V2);
         keys.put("/soon", "", Duration.ofMinutes(1));
         keys.put("/tomorrow", "", Duration.ofDays(1));
-        Choices hour = new Choices(SearchInput.Lifetime.HOUR, SearchInput.Size.ANY, SearchInput.Change.ANY);
+        Choices hour = new Choices(SearchInput.Lifetime.HOUR, SearchInput.Size.ANY, SearchInput.Change.ANY, false);
         search(new SearchInput(TreePath.ROOT, "", Case.IGNORED, Kind.WORDS, Place.NAMES, hour));
         deliverHits();
         assertThat(found()).containsExactly("/soon");
@@ -436,7 +437,8 @@ class SearchViewModelTest {
         model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
         keys.put("/new", "");
         model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
-        Choices changed = new Choices(SearchInput.Lifetime.ANY, SearchInput.Size.ANY, SearchInput.Change.SINCE_OPENED);
+        Choices changed =
+                new Choices(SearchInput.Lifetime.ANY, SearchInput.Size.ANY, SearchInput.Change.SINCE_OPENED, false);
         search(new SearchInput(TreePath.ROOT, "", Case.IGNORED, Kind.WORDS, Place.NAMES, changed));
         deliverHits();
         assertThat(hasEnded()).isTrue();

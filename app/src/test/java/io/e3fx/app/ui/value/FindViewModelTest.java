@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.text.Spans;
 import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.client.transport.Scheduler;
@@ -49,7 +50,7 @@ class FindViewModelTest {
 
     @Test
     void revealWaitsForTheTextAndMovesTheCursorOnce() {
-        model.reveal(new TextSearch("B+", TimedPattern.Case.EXACT, TimedPattern.Kind.EXPRESSION));
+        model.reveal(new TextSearch("B+", TimedPattern.Case.EXACT, TimedPattern.Kind.EXPRESSION), _ -> Spans.none());
         buffer.show("b BB B");
         assertThat(where()).isEqualTo("1 of 2");
         assertThat(caret()).isEqualTo(4);
@@ -57,6 +58,22 @@ class FindViewModelTest {
         buffer.show("");
         buffer.show("a B");
         assertThat(caret()).isZero();
+    }
+
+    @Test
+    void revealedMatchesBesidesTheTextAreNeverReplaced() {
+        buffer.show("x a y a");
+        Spans others =
+                new Spans.Builder(3).add(0, 1, 0).add(2, 4, 0).add(4, 5, 0).build();
+        model.reveal(new TextSearch("a", TimedPattern.Case.EXACT, TimedPattern.Kind.WORDS), _ -> others);
+        assertThat(where()).isEqualTo("1 of 4");
+        model.next();
+        assertThat(buffer.stateProperty().get().selectedText()).isEqualTo("a");
+
+        model.open();
+        model.replaceAll();
+
+        assertThat(buffer.text()).isEqualTo("x  y ");
     }
 
     @Test

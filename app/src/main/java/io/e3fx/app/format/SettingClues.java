@@ -1,0 +1,95 @@
+package io.e3fx.app.format;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The words that a text must have to hold a setting. Looking for them is far cheaper than parsing the text. Immutable. */
+final class SettingClues {
+
+    /** The start of a name or a value, as far as every syntax spells it alike. */
+    private static final Pattern CLUE = Pattern.compile("[\\p{L}\\p{N}_.-]*+");
+
+    private final List<String> nameClues;
+    private final String valueClue;
+
+    /** The value is empty if any will do. */
+    SettingClues(List<String> names, String value) {
+        nameClues = names.stream()
+                .map(SettingClues::clue)
+                .filter(clue -> !clue.isEmpty())
+                .toList();
+        // The value follows the last name, which must be known in full to find that place.
+        boolean knowsLastName = !names.isEmpty()
+                && !names.getLast().isEmpty()
+                && clue(names.getLast()).equalsIgnoreCase(names.getLast());
+        valueClue = knowsLastName ? clue(value) : "";
+    }
+
+    private static String clue(String text) {
+        Matcher start = CLUE.matcher(text);
+        return start.lookingAt() ? start.group().toLowerCase(Locale.ROOT) : "";
+    }
+
+    /** Whether the text has the names in their order and then the value, or has escapes that could spell them. */
+    boolean areIn(String original) {
+        if (original.contains("\\u")) {
+            return true;
+        }
+        String text = original.toLowerCase(Locale.ROOT);
+        int at = 0;
+        for (String name : nameClues) {
+            at = endOfWord(text, name, at);
+            if (at < 0) {
+                return false;
+            }
+        }
+        if (valueClue.isEmpty()) {
+            return true;
+        }
+        if (endOfWord(text, valueClue, at) < 0) {
+            return false;
+        }
+        while (at >= 0 && isBeforeOtherValue(text, at)) {
+            at = endOfWord(text, nameClues.getLast(), at);
+        }
+        return at >= 0;
+    }
+
+    /** Whether the name that ends here is assigned a word that is not the wanted value. */
+    private boolean isBeforeOtherValue(String text, int nameEnd) {
+        int sign = skip(text, nameEnd, "\"' ");
+        if (sign == text.length() || (text.charAt(sign) != ':' && text.charAt(sign) != '=')) {
+            return false;
+        }
+        int start = skip(text, sign + 1, "\"' ");
+        return isOfWord(text, start) && !isWordAt(text, valueClue, start);
+    }
+
+    private static int skip(String text, int from, String characters) {
+        int at = from;
+        while (at < text.length() && characters.indexOf(text.charAt(at)) >= 0) {
+            at++;
+        }
+        return at;
+    }
+
+    /** Returns the end of the word's next occurrence that is not part of a longer word, or -1. */
+    private static int endOfWord(String text, String word, int from) {
+        for (int at = text.indexOf(word, from); at >= 0; at = text.indexOf(word, at + 1)) {
+            if (isWordAt(text, word, at)) {
+                return at + word.length();
+            }
+        }
+        return -1;
+    }
+
+    private static boolean isWordAt(String text, String word, int at) {
+        return text.startsWith(word, at) && !isOfWord(text, at - 1) && !isOfWord(text, at + word.length());
+    }
+
+    private static boolean isOfWord(String text, int at) {
+        return at >= 0 && at < text.length() && Character.isLetterOrDigit(text.charAt(at));
+    }
+}

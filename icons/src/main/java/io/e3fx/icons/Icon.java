@@ -101,6 +101,10 @@ public enum Icon {
     CHEVRON_DOWN("M5.5 9.5L12 16l6.5-6.5", ""),
     CHEVRON_UP("M5.5 14.5L12 8l6.5 6.5", ""),
     HISTORY("M4.5 8.5a8.5 8.5 0 1 1-1 4M4 4v4.5h4.5M12 8v4.5l3 1.7", ""),
+    /** Arrows that point outwards. */
+    MAXIMIZE("M14 4h6v6M20 4l-6 6M10 20H4v-6M4 20l6-6", ""),
+    /** Arrows that point inwards. */
+    RESTORE_SIZE("M20 10h-6V4M14 10l6-6M4 14h6v6M10 14l-6 6", ""),
     CLOSE("M6 6l12 12M18 6L6 18", ""),
     MORE("", Path.circle(5, 12, 1.8) + Path.circle(12, 12, 1.8) + Path.circle(19, 12, 1.8)),
     /** Documentation or a tutorial: an open book. */

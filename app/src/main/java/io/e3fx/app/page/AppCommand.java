@@ -136,6 +136,9 @@ public record AppCommand(
     public static final AppCommand FORMAT =
             new AppCommand("prettyPrint", Icon.PRETTY_PRINT, "Shift+Alt+F", Place.PAGE, Needs.of(LOADED_KEY));
     public static final AppCommand MINIFY = new AppCommand("minify", Icon.MINIFY, Place.PAGE, Needs.of(LOADED_KEY));
+    public static final AppCommand MAXIMIZE_VALUE = new AppCommand(
+                    "maximizeValue", Icon.MAXIMIZE, "Shortcut+Shift+M", Place.PAGE, Needs.of(KEYS_SHOWN, LOADED_EDITOR))
+            .asToggle();
     public static final AppCommand FIT_COLUMNS = new AppCommand("fitColumns", Place.PAGE, Needs.NO_DIALOG);
     public static final AppCommand RESET_COLUMNS = new AppCommand("resetColumns", Place.PAGE, Needs.NO_DIALOG);
     public static final AppCommand REFRESH = new AppCommand("refresh", Icon.REFRESH, "F5", Place.PAGE, Needs.NO_DIALOG);

@@ -144,6 +144,18 @@ public final class Drawer extends BorderPane {
         });
     }
 
+    public boolean isOpen() {
+        return open.isPresent();
+    }
+
+    /** Shows the pane that was open last at its former height, without focusing it. */
+    public void reopen() {
+        double height = wantedHeight;
+        open.or(() -> last).ifPresent(this::show);
+        wantedHeight = height;
+        keepHeight(split.getHeight());
+    }
+
     /** Whether the focus is in the pane that is open. */
     public boolean hasFocus() {
         return Nodes.ownsFocus(shown);

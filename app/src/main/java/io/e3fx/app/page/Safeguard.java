@@ -24,7 +24,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
+import javafx.beans.binding.BooleanExpression;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -86,6 +88,11 @@ public final class Safeguard {
      */
     public HBox chips() {
         return chips;
+    }
+
+    /** Whether {@link #chips} has shown any. They are added when they first apply. */
+    public BooleanExpression hasChips() {
+        return Bindings.isNotEmpty(chips.getChildren());
     }
 
     Availability availability() {

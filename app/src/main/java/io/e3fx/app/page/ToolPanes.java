@@ -181,6 +181,10 @@ public final class ToolPanes extends BorderPane {
         head.setTop(strip);
     }
 
+    public void setRailShown(boolean isShown) {
+        Nodes.show(getLeft(), isShown);
+    }
+
     public Banners banners() {
         return banners;
     }

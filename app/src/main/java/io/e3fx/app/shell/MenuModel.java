@@ -197,6 +197,7 @@ final class MenuModel {
                 "view",
                 items(AppCommand.REFRESH, AppCommand.OTHER_API),
                 List.of(
+                        item(AppCommand.MAXIMIZE_VALUE),
                         item(AppCommand.WRAP),
                         menu("columns", items(AppCommand.FIT_COLUMNS, AppCommand.RESET_COLUMNS))),
                 List.of(

@@ -20,6 +20,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 import javafx.stage.WindowEvent;
@@ -262,6 +263,13 @@ public abstract class RequestDialog {
     /** Hides the header to save height on a small screen. The title bar still shows the title. */
     protected final void hideHead() {
         Nodes.show(head, false);
+    }
+
+    /** Gives this part of the content the header's height, and whatever the user adds by enlarging the dialog. */
+    protected final void giveRoomTo(Node part) {
+        hideHead();
+        VBox.setVgrow(content, Priority.ALWAYS);
+        VBox.setVgrow(part, Priority.ALWAYS);
     }
 
     /** Adds a button on the left, which does not close the dialog. */

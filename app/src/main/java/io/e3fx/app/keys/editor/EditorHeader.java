@@ -35,6 +35,7 @@ final class EditorHeader extends HBox {
     private final Button revert;
     private final Button delete;
     private final BooleanExpression isNotViewing;
+    private final StackPane pageButton = new StackPane();
     private final ToggleButton compare = new ToggleButton();
     private Optional<TreePath> shownPath = Optional.empty();
 
@@ -106,7 +107,7 @@ final class EditorHeader extends HBox {
         lead.setMinSize(0, 0);
         lead.setPrefSize(0, 0);
         List.of(this, compare, revert, save).forEach(part -> Nodes.show(part, false));
-        Nodes.addLazily(this, lead, find, compare, revert, save, edit, delete);
+        Nodes.addLazily(this, lead, pageButton, find, compare, revert, save, edit, delete);
     }
 
     /** In a narrow header, reduces the less used buttons to icons to leave space for the path. */
@@ -115,7 +116,13 @@ final class EditorHeader extends HBox {
             button.setContentDisplay(isNarrow ? ContentDisplay.GRAPHIC_ONLY : ContentDisplay.LEFT);
         }
         boolean hasValue = model.stateProperty().get().shown().isPresent() || edit.isVisible();
-        Nodes.show(find, hasValue && !(isNarrow && save.isVisible()));
+        boolean isCrowded = isNarrow && save.isVisible();
+        Nodes.show(find, hasValue && !isCrowded);
+        Nodes.show(pageButton, !isCrowded);
+    }
+
+    void setPageButton(Button button) {
+        pageButton.getChildren().setAll(button);
     }
 
     void setOnFind(Runnable action) {

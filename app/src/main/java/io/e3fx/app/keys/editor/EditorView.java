@@ -143,6 +143,11 @@ public final class EditorView extends BorderPane implements AutoCloseable {
         missingView = view;
     }
 
+    /** Shows a button of the surrounding page in the header. */
+    public void addToHeader(Button button) {
+        header.setPageButton(button);
+    }
+
     public ValuePane value() {
         return value;
     }

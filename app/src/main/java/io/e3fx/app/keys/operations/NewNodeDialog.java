@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.operations;
 
+import atlantafx.base.theme.Styles;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.changes.ChangeIntent;
@@ -9,7 +10,6 @@ import io.e3fx.app.session.connection.ShownErrors;
 import io.e3fx.app.session.connection.Trait;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.Impact;
-import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.TtlText;
@@ -36,7 +36,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.HBox;
 import javafx.stage.FileChooser;
 import javafx.stage.Window;
 
@@ -128,7 +127,11 @@ public final class NewNodeDialog extends RequestDialog {
         }
         if (kind != Kind.DIRECTORY) {
             Button fromFile = ui.id("from-file", ui.button("fromFile", Icon.SAVE, this::chooseFile));
-            append(Nodes.column("field", value, new HBox(Nodes.spacer(), fromFile)));
+            fromFile.getStyleClass().addAll(Styles.SMALL, Styles.FLAT);
+            value.addBesideName(fromFile);
+            append(value);
+            giveRoomTo(value);
+            addStyleClass("new-key-dialog");
         }
         append(ui.field("ttl", ttl));
         window().addEventFilter(KeyEvent.KEY_PRESSED, this::createOnSave);

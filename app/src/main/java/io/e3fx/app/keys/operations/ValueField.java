@@ -19,6 +19,8 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** The value editor as a field of a dialog. The user must confirm a value that has a warning. */
@@ -26,6 +28,7 @@ final class ValueField extends VBox implements AutoCloseable {
 
     private final Texts texts;
     private final ValuePane editor;
+    private final HBox nameRow;
     private final Button action;
     private final String actionText;
     private final Consumer<String> showError;
@@ -54,8 +57,16 @@ final class ValueField extends VBox implements AutoCloseable {
         getStyleClass().addAll("field", "value-field");
         Label name = Nodes.label(texts.get("new.value"), "field-name");
         name.setLabelFor(editor.getCenter());
-        getChildren().addAll(name, editor);
+        nameRow = Nodes.row("field", name, Nodes.spacer());
+        getChildren().addAll(nameRow, editor);
+        setVgrow(editor, Priority.ALWAYS);
         addEventHandler(KeyEvent.KEY_PRESSED, press -> runShortcut(press, editor));
+    }
+
+    /** Tab leads from the previous field to the value, and only Shift+Tab to this button. */
+    void addBesideName(Button button) {
+        button.focusTraversableProperty().bind(focusWithinProperty());
+        nameRow.getChildren().add(button);
     }
 
     ObservableValue<Bytes> valueProperty() {

@@ -31,6 +31,7 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
@@ -59,6 +60,7 @@ final class KeysPage implements AutoCloseable {
     private final Lazy<DetailsView> details;
     private final KeysSplit split;
     private final Slot slot;
+    private final MaximizedValue maximized;
     private final BooleanProperty waiting;
 
     /** Builds the page in {@code frame}, which is the Keys page of {@code panes}. */
@@ -115,13 +117,14 @@ final class KeysPage implements AutoCloseable {
                 settingsStore.detailsChoiceProperty());
         slot = new Slot(split);
         frame.setCenter(slot);
+        maximized = new MaximizedValue(slot, split, center, panes.drawer());
         line = new KeyLine(
                 cluster.editor(),
                 center.editor(),
                 context.values(),
                 ttlContext(),
                 cluster.session().past().map(_ -> historyButton()),
-                split.detailsToggle(context.texts()));
+                split.detailsToggle(context.texts(), maximized::restore));
         center.setBottom(line);
     }
 
@@ -204,8 +207,33 @@ final class KeysPage implements AutoCloseable {
                 .on(AppCommand.FOCUS_TREE, this::focusKeys)
                 .on(AppCommand.FOCUS_EDITOR, center::focusValue)
                 .on(AppCommand.FOCUS_TOOLS, this::focusTools);
+        registerMaximize();
         commands.denyWhen(AppCommand.COMPARE, center.editor().comparisonDenial());
         return new TypeAhead(page, cluster.editor(), center.editor(), search);
+    }
+
+    private void registerMaximize() {
+        commands.toggle(AppCommand.MAXIMIZE_VALUE, maximized.onProperty(), maximized::toggle)
+                .enableWhen(AppCommand.MAXIMIZE_VALUE, center.hasDetailsProperty());
+        Button button = Nodes.iconButton(Icon.MAXIMIZE, "", () -> commands.run(AppCommand.MAXIMIZE_VALUE));
+        button.setId("maximize-value");
+        maximized.onProperty().subscribe(isOn -> {
+            button.setGraphic((isOn ? Icon.RESTORE_SIZE : Icon.MAXIMIZE).view());
+            button.setAccessibleText(page.text(isOn ? "editor.restoreSize" : AppCommand.MAXIMIZE_VALUE.textKey()));
+            button.setTooltip(null);
+        });
+        center.editor().addToHeader(button);
+        Consumer<Boolean> restoreUnless = showsValue -> {
+            if (!showsValue) {
+                maximized.restore();
+            }
+        };
+        page.scope().watch(center.hasDetailsProperty(), restoreUnless);
+        page.scope().watch(panes.keysShown(), restoreUnless);
+    }
+
+    MaximizedValue maximized() {
+        return maximized;
     }
 
     private void loadValue() {
@@ -279,7 +307,7 @@ final class KeysPage implements AutoCloseable {
 
     ObservableValue<Node> toastArea() {
         return slot.shownProperty()
-                .flatMap(shown -> shown.equals(split) ? center.toastArea() : null)
+                .flatMap(shown -> shown.equals(split) || shown.equals(center) ? center.toastArea() : null)
                 .orElse(slot);
     }
 
@@ -291,6 +319,8 @@ final class KeysPage implements AutoCloseable {
     void focusKeys() {
         if (slot.shows(split)) {
             treePane.focusTree();
+        } else if (slot.shows(center)) {
+            center.focusValue();
         } else {
             outage.state().requestFocus();
         }
@@ -307,11 +337,12 @@ final class KeysPage implements AutoCloseable {
     }
 
     private void showStatus(ConnectionStatus now) {
-        Nodes.toggleStyleClass(split, "stale", now.state() == ConnectionStatus.State.STALE);
+        Nodes.toggleStyleClass(slot, "stale", now.state() == ConnectionStatus.State.STALE);
         outage.update();
     }
 
     private void showOutage(boolean replacesKeys) {
+        maximized.restore();
         boolean hadFocus = Nodes.ownsFocus(slot);
         slot.show(replacesKeys ? outage.state() : split);
         if (hadFocus) {

@@ -15,6 +15,7 @@ import javafx.scene.control.SplitPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Arranges the key tree, the center pane and the Details pane side by side. The Details pane is hidden while the center
@@ -92,6 +93,11 @@ final class KeysSplit extends SplitPane {
         }
     }
 
+    /** Removes the center pane, so that it can be shown alone, or puts it back. */
+    void setCenter(@Nullable Node center) {
+        middle.setCenter(center);
+    }
+
     private boolean wantsDetails() {
         return switch (detailsChoice.get()) {
             case OPEN -> true;
@@ -106,12 +112,16 @@ final class KeysSplit extends SplitPane {
     }
 
     /** Creates the button that shows and hides the Details pane. */
-    ToggleButton detailsToggle(Texts texts) {
+    ToggleButton detailsToggle(Texts texts, Runnable showSplit) {
         ToggleButton toggle = Nodes.unshrinkable(new ToggleButton(texts.get("details.title")));
         toggle.setId("details-toggle");
         toggle.getStyleClass().add("flat");
         toggle.selectedProperty().bindBidirectional(detailsShown);
         toggle.setOnAction(_ -> {
+            if (!isVisible()) {
+                showSplit.run();
+                toggle.setSelected(true);
+            }
             if (folded.isEmpty()) {
                 detailsChoice.set(toggle.isSelected() ? DetailsChoice.OPEN : DetailsChoice.CLOSED);
             }

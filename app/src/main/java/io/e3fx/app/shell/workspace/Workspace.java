@@ -24,6 +24,7 @@ import io.e3fx.app.session.KeyCounts;
 import io.e3fx.app.session.SnapshotSummary;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.SettingsStore;
+import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.WriteGate;
@@ -138,6 +139,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         banners().add(Banners.Source.PRODUCTION, production.offer());
         Tools.of(page, cluster).forEach(tool -> tool.addTo(commands, panes));
         commands.offer(panes::paletteActions);
+        subscriptions.watch(keysPage.maximized().onProperty(), isOn -> panes.setRailShown(!isOn));
         setCenter(panes);
     }
 
@@ -146,6 +148,7 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         commands.onRun(
                 command -> {
                     typeAhead.cancel();
+                    keysPage.maximized().prepareFor(command);
                     if (actsOnKeys(command)) {
                         panes.showKeys();
                     }
@@ -324,7 +327,8 @@ public final class Workspace extends BorderPane implements AutoCloseable {
         HBox.setHgrow(membersView, Priority.ALWAYS);
         HBox strip = new HBox(keyspaces, membersView, safeguard().chips());
         strip.getStyleClass().add("strip");
-        return strip;
+        return Nodes.shownWhen(
+                strip, keysPage.maximized().onProperty().not().or(safeguard().hasChips()));
     }
 
     private SnapshotStrip snapshotStrip(SnapshotSummary snapshot, PagesHost host) {

@@ -104,7 +104,7 @@ class DialogsTest {
         robot.clickOn("#new-value").write("a").push(KeyCode.TAB);
         assertThat(robot.lookup("#new-value").query().queryAccessibleAttribute(AccessibleAttribute.TEXT))
                 .isEqualTo("a");
-        assertThat(robot.lookup("#new-from-file").query().isFocused()).isTrue();
+        assertThat(robot.lookup("#new-ttl").query().isFocused()).isTrue();
         robot.push(KeyCode.SHIFT, KeyCode.TAB);
         assertThat(robot.lookup("#new-value").query().isFocused()).isTrue();
     }

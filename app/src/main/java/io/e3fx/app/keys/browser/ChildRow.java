@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class ChildRow extends ColumnsLine {
 
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
+    private static final PseudoClass DECODED = PseudoClass.getPseudoClass("decoded");
 
     private final Texts texts;
     private final InstantSource clock;
@@ -61,6 +62,10 @@ final class ChildRow extends ColumnsLine {
         showFields(cells);
         size.setText(entry.isDirectory() || entry.lacksValue() ? "" : Sizes.text(entry.valueBytes()));
         name().show(shownName, () -> table.sharedPrefix(entry));
+        String stored = table.storedName(entry);
+        boolean isDecoded = !stored.equals(shownName);
+        name().pseudoClassStateChanged(DECODED, isDecoded);
+        name().setRemark(isDecoded ? texts.get("directory.name.stored", stored) : "");
         Node icon = entry.isDirectory() ? directory : key;
         place.setText(queuePlace.map(number -> "#" + number).orElse(""));
         name().setGraphic(queuePlace.isPresent() ? place : icon);

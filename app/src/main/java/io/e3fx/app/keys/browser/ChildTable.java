@@ -89,8 +89,13 @@ public final class ChildTable extends LineFlow<ChildRow> {
         places = next;
     }
 
+    /** The index of the first visible row. */
+    int firstIndex() {
+        return indexAt(0);
+    }
+
     Position position() {
-        int first = indexAt(0);
+        int first = firstIndex();
         return new Position(
                 offsetPixels(),
                 first,

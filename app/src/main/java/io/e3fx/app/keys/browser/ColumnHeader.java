@@ -10,10 +10,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.scene.Cursor;
+import javafx.scene.Node;
+import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.OverrunStyle;
 import javafx.scene.input.MouseButton;
@@ -29,6 +33,7 @@ final class ColumnHeader extends HBox {
     private final DirectoryTableViewModel model;
     private final Texts texts;
     private final Names names = new Names();
+    private final Hyperlink offer;
     private final List<ColumnResizeHandle> resizeHandles = new ArrayList<>();
 
     /** The last field has no handle, because it takes the remaining space. */
@@ -52,6 +57,11 @@ final class ColumnHeader extends HBox {
         this.columns = columns;
         getStyleClass().add("child-header");
         names.value().setText(texts.get("directory.column.VALUE"));
+        offer = new Hyperlink(texts.get("directory.fields.offer"));
+        offer.setId("directory-offer-columns");
+        // The Columns button is the keyboard's way to the same menu.
+        offer.setFocusTraversable(false);
+        names.value().setContentDisplay(ContentDisplay.RIGHT);
         for (Column column : Column.values()) {
 
             ColumnResizeHandle grip = new ColumnResizeHandle(
@@ -79,6 +89,14 @@ final class ColumnHeader extends HBox {
         super.requestLayout();
     }
 
+    /** Sets what the link beside "Value" does. It appears if most rows have settings. */
+    void setOnOffer(Consumer<Node> action) {
+        offer.setOnAction(_ -> {
+            offer.setVisited(false);
+            action.accept(offer);
+        });
+    }
+
     /** The sortable columns from left to right. */
     List<TableOrder.By> sortable() {
         List<TableOrder.By> all = new ArrayList<>(List.of(TableOrder.Property.values()));
@@ -98,6 +116,8 @@ final class ColumnHeader extends HBox {
         if (!model.fields().equals(shownFields)) {
             showFields(model.fields());
         }
+        boolean offersColumns = shownFields.isEmpty() && model.seemsToHaveSettings(table.firstIndex());
+        names.value().setGraphic(offersColumns ? offer : null);
         for (TableOrder.By by : sortable()) {
             Label label = switch (by) {
                 case TableOrder.Property property -> names.label(Column.valueOf(property.name()));

@@ -34,7 +34,6 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.value.ObservableValue;
-import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -159,10 +158,8 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
             menu.open(this, request.getScreenX(), request.getScreenY());
             request.consume();
         });
-        columnButton.setOnAction(_ -> {
-            Point2D corner = columnButton.localToScreen(0, columnButton.getHeight());
-            menu.open(this, corner.getX(), corner.getY());
-        });
+        columnButton.setOnAction(_ -> menu.openBelow(columnButton));
+        columnHeader.setOnOffer(menu::openBelow);
         subscriptions.add(menu::hide);
         subscriptions.add(rows::close);
         subscriptions.add(() -> copying.unsubscribe());

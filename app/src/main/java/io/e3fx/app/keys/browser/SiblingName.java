@@ -5,6 +5,8 @@ import java.util.function.Predicate;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.text.Text;
+import javafx.util.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** A name that, if it does not fit, loses the beginning that it shares with its siblings before it loses its end. */
 public final class SiblingName extends Label {
@@ -12,14 +14,17 @@ public final class SiblingName extends Label {
     /** Cutting off fewer characters would gain nothing. */
     private static final int MIN_SHARED = 4;
 
+    private static final double MAX_TOOLTIP_WIDTH = 640;
+
     private final Text measure = new Text();
     private String name = "";
+    private String remark = "";
     private IntSupplier sharedPrefix = () -> 0;
 
     public SiblingName(String styleClass) {
         getStyleClass().add(styleClass);
         setMnemonicParsing(false);
-        setOnMouseEntered(_ -> setTooltip(isTextTruncated() || isShortened() ? new Tooltip(name) : null));
+        setOnMouseEntered(_ -> setTooltip(tooltip()));
     }
 
     /** Shows a name. {@code shared} counts its first characters that a sibling has too, and is called only if needed. */
@@ -30,6 +35,22 @@ public final class SiblingName extends Label {
             setText(whole);
             setTooltip(null);
         }
+    }
+
+    /** Sets what the tooltip says below the name; empty for nothing. */
+    void setRemark(String text) {
+        remark = text;
+    }
+
+    private @Nullable Tooltip tooltip() {
+        if (remark.isEmpty()) {
+            return isTextTruncated() || isShortened() ? new Tooltip(name) : null;
+        }
+        Tooltip tooltip = new Tooltip(name + "\n\n" + remark);
+        tooltip.setWrapText(true);
+        tooltip.setMaxWidth(MAX_TOOLTIP_WIDTH);
+        tooltip.setShowDuration(Duration.INDEFINITE);
+        return tooltip;
     }
 
     String name() {

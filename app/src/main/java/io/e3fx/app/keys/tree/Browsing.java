@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * How the user has left the tree and the tables of one cluster. Immutable.
  *
- * @param fields the JSON fields that are columns, by directory, the most recently changed last
+ * @param fields the settings that are columns, by directory, the most recently changed last
  * @param only the directory to which the user has limited the tree
  */
 public record Browsing(List<TreePath> expanded, Map<TreePath, List<String>> fields, Optional<TreePath> only) {

@@ -1,7 +1,7 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.format.ByteKind;
-import io.e3fx.app.format.JsonFields;
+import io.e3fx.app.format.Outline;
 import io.e3fx.app.format.Setting;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
@@ -69,8 +69,9 @@ record CopiedRows(List<TreeEntry> rows, List<String> fields, InstantSource clock
             cells.add(ByteKind.summary(value)
                     .orElseGet(() -> ByteKind.of(value) == ByteKind.TEXT ? value.text() : value.base64()));
         } else {
-            JsonFields json = JsonFields.of(value);
-            fields.forEach(path -> cells.add(json.get(path).map(Setting::text).orElse("")));
+            Optional<Outline> outline = RowSettings.of(entry);
+            fields.forEach(path -> cells.add(
+                    outline.flatMap(all -> all.get(path)).map(Setting::text).orElse("")));
         }
         cells.add(Integer.toString(value.size()));
         cells.add(expiration

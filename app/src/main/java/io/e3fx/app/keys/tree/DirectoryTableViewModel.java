@@ -1,6 +1,7 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.app.format.JsonFields;
+import io.e3fx.app.format.Outline;
+import io.e3fx.app.format.PercentEncoding;
 import io.e3fx.app.keys.tree.TableOrder.Cell;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +33,7 @@ import javafx.beans.property.ObjectProperty;
 import javafx.util.Subscription;
 
 /**
- * The rows of a directory's table: their levels and order, and the JSON fields that are columns. Sorting happens in the app, and
+ * The rows of a directory's table: their levels and order, and the settings that are columns. Sorting happens in the app, and
  * only if it covers the whole directory. Confined to the FX thread.
  */
 public final class DirectoryTableViewModel implements AutoCloseable {
@@ -43,8 +43,8 @@ public final class DirectoryTableViewModel implements AutoCloseable {
 
     public static final long MAX_VALUE_BYTES = RowReads.MAX_BYTES;
 
-    /** The most fields that are offered as columns. */
-    private static final int MAX_OFFERED_FIELDS = 200;
+    /** The number of rows from which the table guesses whether the directory has settings. */
+    private static final int SAMPLED_ROWS = 12;
 
     /** The delay before visible rows are read, so that those that scroll past cost nothing. */
     private static final Duration PAUSE = Duration.ofMillis(80);
@@ -67,8 +67,9 @@ public final class DirectoryTableViewModel implements AutoCloseable {
             Bytes value = entry.value().orElse(Bytes.EMPTY);
             Map<String, Cell> cells = new HashMap<>();
             if (!paths.isEmpty()) {
-                JsonFields json = JsonFields.of(value);
-                paths.forEach(path -> json.get(path).ifPresent(field -> cells.put(path, Cell.of(field))));
+                Optional<Outline> outline = RowSettings.of(entry);
+                paths.forEach(path ->
+                        outline.flatMap(all -> all.get(path)).ifPresent(field -> cells.put(path, Cell.of(field))));
             }
             return new Digest(entry.modRevision(), value.size(), entry.lease(), Map.copyOf(cells));
         }
@@ -100,6 +101,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
 
     private Optional<LockQueue> queue = Optional.empty();
     private Children queuedFrom = Children.none();
+    private boolean seemsToHaveSettings;
     private boolean hasUnknownTtls;
     private boolean isReading;
     private boolean isVisibleReadDue;
@@ -158,6 +160,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
     private void listLevels() {
         status = Status.UNSORTED;
         rows = Children.none();
+        seemsToHaveSettings = false;
         forgetValues();
         Optional<TreePath> wanted = Optional.of(directory).filter(withAllLevels::contains);
         if (!wanted.equals(keys.descendants().directory())) {
@@ -193,8 +196,14 @@ public final class DirectoryTableViewModel implements AutoCloseable {
                 .isPresent();
     }
 
-    /** A row's name, which at all levels is its path from the directory on. */
+    /** A row's name to show, which is decoded if it is percent-encoded. */
     public String name(TreeEntry row) {
+        String stored = storedName(row);
+        return PercentEncoding.decoded(stored).orElse(stored);
+    }
+
+    /** A row's name as it is stored, which at all levels is its path from the directory on. */
+    public String storedName(TreeEntry row) {
         return keys.descendants()
                 .levels()
                 .filter(levels -> row.key().isAtOrBelow(levels.directory()))
@@ -272,23 +281,48 @@ public final class DirectoryTableViewModel implements AutoCloseable {
                 .toList();
     }
 
-    /** Reads the visible rows, and passes on the paths of their fields. */
-    public Subscription offerFields(Consumer<List<String>> offer, Consumer<EtcdException> failed) {
+    /**
+     * Whether most keys seem to have settings, judged by the rows from this index on. Once they do, that holds for the
+     * directory, so that an offer does not flicker while the user scrolls.
+     */
+    public boolean seemsToHaveSettings(int firstIndex) {
+        if (!seemsToHaveSettings) {
+            List<TreeEntry> sample = IntStream.range(Math.max(0, firstIndex), rows.size())
+                    .limit(SAMPLED_ROWS)
+                    .mapToObj(rows::get)
+                    .filter(row -> !row.isDirectory())
+                    .map(keys.previews()::complete)
+                    .toList();
+            seemsToHaveSettings =
+                    2 * sample.stream().filter(RowSettings::seemsToHaveAny).count() > sample.size();
+        }
+        return seemsToHaveSettings;
+    }
+
+    /** Passes on the settings of the visible rows, and then also those of the first {@link #MAX_SORTED_ROWS} loaded keys. */
+    public Subscription offerFields(Consumer<ColumnOffer> offer, Consumer<EtcdException> failed) {
         List<TreePath> visible = keysOf(visibleRows.get());
+        Children loaded = listed();
+        List<TreePath> others = IntStream.range(loaded.directoryCount(), loaded.size())
+                .limit(MAX_SORTED_ROWS)
+                .mapToObj(index -> loaded.get(index).key())
+                .filter(key -> !visible.contains(key))
+                .toList();
+        boolean isWhole = loaded.size() <= MAX_SORTED_ROWS
+                && listing().filter(KeyTree.Directory::isComplete).isPresent();
+        boolean isFlat = isWhole && (hasAllLevels() || loaded.directoryCount() == 0);
         KeyAccess access = keys.source();
-        return background.request(
-                () -> {
-                    Set<String> paths = new LinkedHashSet<>();
-                    var _ = RowReads.read(
-                            access,
-                            visible,
-                            false,
-                            entry -> JsonFields.of(entry.value().orElse(Bytes.EMPTY))
-                                    .addPaths(paths, MAX_OFFERED_FIELDS));
-                    return List.copyOf(paths);
+        Latest reads = new Latest(background);
+        reads.request(
+                () -> ColumnOffer.NONE.with(access, visible, false, others.isEmpty()),
+                first -> {
+                    offer.accept(first);
+                    if (!first.isFinal()) {
+                        reads.request(() -> first.with(access, others, isFlat, true), offer, failed);
+                    }
                 },
-                offer,
                 failed);
+        return reads::cancel;
     }
 
     /** Reads the selected rows, and passes them on as text for a spreadsheet; empty if they are too large. */
@@ -523,8 +557,13 @@ public final class DirectoryTableViewModel implements AutoCloseable {
     }
 
     /** A larger value is read and parsed in the background instead. */
-    private static boolean isCheap(KeyRow row) {
-        return row.value().filter(value -> value.size() <= 64 << 10).isPresent();
+    private boolean isCheap(KeyRow row) {
+        // The other formats take many times as long to parse as JSON.
+        boolean isFast = fields().isEmpty()
+                || row.value().filter(value -> value.startsWith(Bytes.of("{"))).isPresent();
+        return row.value()
+                .filter(value -> value.size() <= (isFast ? 64 << 10 : 2 << 10))
+                .isPresent();
     }
 
     private void forgetValues() {

@@ -44,13 +44,12 @@ public record TableOrder(By by, boolean isDescending) {
             boolean isNumber = !field.isString()
                     && text.length() <= MAX_DIGITS
                     && (text.startsWith("-") || NaturalOrder.isDigit(text, 0));
+            String shown = TreeEntry.valuePreview(field.isString() ? text : JsonEscapes.readable(text));
             try {
-                return new Cell(
-                        TreeEntry.valuePreview(field.isString() ? text : JsonEscapes.readable(text)),
-                        isNumber ? Optional.of(new BigDecimal(text)) : Optional.empty());
+                return new Cell(shown, isNumber ? Optional.of(new BigDecimal(text)) : Optional.empty());
             } catch (NumberFormatException _) {
-                // The exponent is out of range.
-                return new Cell(text, Optional.empty());
+                // It only starts like a number, or its exponent is out of range.
+                return new Cell(shown, Optional.empty());
             }
         }
 

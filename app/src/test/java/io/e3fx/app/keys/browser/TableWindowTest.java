@@ -78,6 +78,51 @@ class TableWindowTest extends EditorWindow {
     }
 
     @Test
+    void headerOffersTheSettingsOfAllRowsInMenusThatFit() {
+        IntStream.range(10, 70)
+                .forEach(n -> put("/d/k" + n, "port: %d\nspring:\n  own%d: 1\nown%d: 1\n".formatted(n, n, n)));
+        put("/plain/a", "1");
+        connect();
+        driver.reveal("/d");
+
+        driver.click("Show as columns");
+
+        driver.expect("all rows", () -> driver.shows("Settings in 60 keys"));
+        assertThat(FxExtension.onFx(() -> leaves(menu().getItems(), 5 + PathMenus.MAX_ITEMS)))
+                .contains("port", "own69", "spring.own69")
+                .doesNotHaveDuplicates();
+        driver.robot().clickOn("port");
+        driver.expect("the column", () -> driver.shows("10") && !driver.shows("Show as columns"));
+        driver.reveal("/plain");
+        driver.expect("no offer", () -> names().equals(List.of("a")) && !driver.shows("Show as columns"));
+    }
+
+    private static List<String> leaves(List<MenuItem> items, int maxCount) {
+        assertThat(items).hasSizeLessThanOrEqualTo(maxCount);
+        return items.stream()
+                .flatMap(item -> item instanceof Menu inner
+                        ? leaves(inner.getItems(), PathMenus.MAX_ITEMS).stream()
+                        : Stream.ofNullable(item.getText()))
+                .toList();
+    }
+
+    @Test
+    void showsAPercentEncodedNameDecodedAndOpensTheStoredKey() {
+        put("/providers/dubbo%3A%2F%2Fa%3A20880", "provider");
+        put("/providers/100%", "plain");
+        connect();
+        driver.reveal("/providers");
+        driver.expect("the names", () -> names().equals(List.of("100%", "dubbo://a:20880")));
+
+        driver.robot().moveTo(row("dubbo://a:20880"));
+        assertThat(((Label) row("dubbo://a:20880")).getTooltip().getText())
+                .endsWith("Stored as dubbo%3A%2F%2Fa%3A20880");
+        driver.robot().doubleClickOn(row("dubbo://a:20880"));
+        driver.expect(
+                "the value", () -> driver.isUsable("#value") && shownText().equals("provider"));
+    }
+
+    @Test
     void draggingWidensAFieldColumnInAllRows() {
         put("/d/a", "{\"url\":\"https://example.org/orders\",\"n\":1}");
         connect();

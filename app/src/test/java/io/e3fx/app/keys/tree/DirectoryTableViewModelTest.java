@@ -22,6 +22,8 @@ import java.util.stream.IntStream;
 import javafx.beans.property.SimpleObjectProperty;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DirectoryTableViewModelTest {
     private static final TreePath DIRECTORY = TreePath.of("/d");
@@ -55,6 +57,49 @@ class DirectoryTableViewModelTest {
         assertThat(sortedBy(Property.TTL)).containsExactly("z", "k02x", "k10", "k2", "k1");
         assertThat(sortedBy(new TableOrder.Field("a.n"))).containsExactly("z", "k2", "k10", "k02x", "k1");
         assertThat(sortedBy(new TableOrder.Field("a.n"))).containsExactly("z", "k02x", "k10", "k2", "k1");
+    }
+
+    @Test
+    void offersAndSortsBySettingsOfAllFormatsInRowsThatAreNotVisible() {
+        cluster.put("/d/a.yaml", "server:\n  port: 900\n");
+        cluster.put("/d/b.properties", "server.port=80\nonly.here=1\n");
+        cluster.put("/d/c.toml", "[server]\nport = 10000\n");
+        cluster.put("/d/d.ini", "[server]\nport = 7\n");
+        cluster.put("/d/e.env", "PORT=1\n");
+        cluster.put("/d/f", "{\"nodes\":{\"10.0.0.1:80\":1},\"list\":[1]}");
+        cluster.put("/d/g", "plain");
+        cluster.put("/d/z/below", "{\"deeper\":1}");
+        open();
+        List<ColumnOffer> offers = new ArrayList<>();
+
+        var _ = table.offerFields(offers::add, _ -> {});
+        names();
+
+        List<String> paths = List.of("server.port", "only.here", "PORT", "nodes[\"10.0.0.1:80\"]", "list");
+        assertThat(offers).containsExactly(ColumnOffer.NONE, new ColumnOffer(paths, 7, true));
+        paths.forEach(table::toggleField);
+        assertThat(sortedBy(new TableOrder.Field("server.port")))
+                .startsWith("z", "d.ini", "b.properties", "a.yaml", "c.toml");
+        assertThat(table.cells(table.listed().get(6))).containsExactly("", "", "", "1", "[1]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /a.yaml | ''                       | true
+            /a      | { "id": 1}               | true
+            /a      | server: port: 80         | true
+            /a      | '# note a.b=1 c = 2'     | true
+            /a      | [db] host = a            | true
+            /a      | Deployment (apps/v1)     | true
+            /a      | 10.0.0.1:80              | false
+            /a      | http://a/?b=1&c=2        | false
+            /a      | YWJj==                   | false
+            /a      | Note: ask the team first | false
+            """)
+    void guessesFromThePreviewWhetherARowHasSettings(String key, String preview, boolean hasSettings) {
+        TreeEntry row = TreeEntry.directory(TreePath.of(key), 1).with(preview, 0, Optional.empty());
+
+        assertThat(RowSettings.seemsToHaveAny(row)).isEqualTo(hasSettings);
     }
 
     @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DynamicTest;
  *
  * <ul>
  *   <li>{@code save}: the {@code key} holds {@code stored}, and the user saves {@code text}.
- *   <li>{@code replace}: in {@code value}, the user replaces {@code find} with {@code by}, with the default options.
+ *   <li>{@code replace}: in {@code value}, which may have a {@code key}, the user replaces {@code find} with {@code by}, with the default options.
  *   <li>{@code paste}: the user pastes {@code text} into a directory. {@code keys} has what its program would read.
  * </ul>
  *

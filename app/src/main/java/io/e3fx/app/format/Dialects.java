@@ -45,6 +45,12 @@ final class Dialects {
         if (hasStatementOutsideStrings(format, text)) {
             return NO_ERROR;
         }
+        if (format == Format.SETTINGS) {
+            // No one mask is a valid name, number and part of a string in TOML.
+            boolean isAtTag =
+                    text.lines().skip(strictError.line() - 1L).limit(1).anyMatch(PLACEHOLDER.asPredicate());
+            return isAtTag ? NO_ERROR : strictError;
+        }
         String masked = withoutPlaceholders(format, text);
         if (format == Format.JSON) {
             masked = withoutComments(masked);

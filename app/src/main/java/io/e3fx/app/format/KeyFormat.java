@@ -1,6 +1,7 @@
 package io.e3fx.app.format;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.keyspace.formats.Assignments;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.keyspace.syntax.Formats;
@@ -46,7 +47,7 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
      */
     public Format detect(String text, Format typedAs) {
         Format own = Format.of(stored);
-        if (own == Format.JSON && ofExtension().equals(Optional.of(Format.YAML)) && !isParsed(own, text)) {
+        if (own == Format.JSON && isNamed(Syntax.YAML) && !isParsed(own, text)) {
             // JSON is YAML too, and an empty YAML file is often written as {}.
             return Format.YAML;
         }
@@ -61,14 +62,14 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
 
     /** Returns the format that the name implies. */
     public Optional<Format> ofExtension() {
-        int dot = name.lastIndexOf('.');
-        return switch (dot < 0 ? "" : name.substring(dot + 1).toLowerCase(Locale.ROOT)) {
-            case "json" -> Optional.of(Format.JSON);
-            case "yaml", "yml" -> Optional.of(Format.YAML);
-            case "xml" -> Optional.of(Format.XML);
-            case "toml", "ini", "properties", "env" -> Optional.of(Format.SETTINGS);
-            default -> Optional.empty();
-        };
+        if (name.toLowerCase(Locale.ROOT).endsWith(".xml")) {
+            return Optional.of(Format.XML);
+        }
+        return Syntax.ofName(name).map(syntax -> switch (syntax) {
+            case JSON -> Format.JSON;
+            case YAML -> Format.YAML;
+            case TOML, PROPERTIES, ENV, INI, LINES -> Format.SETTINGS;
+        });
     }
 
     private static Format ofBrokenText(String text, Format typedAs) {
@@ -115,7 +116,7 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
         if (text.isBlank() && stored.isBlank()) {
             return new FormatCheck.Unchecked(FormatCheck.Reason.NO_RULES);
         }
-        FormatCheck strict = Formats.check(format, text);
+        FormatCheck strict = format == Format.SETTINGS ? checkSettings(text) : Formats.check(format, text);
         if (!(strict instanceof FormatCheck.Invalid error)) {
             return strict;
         }
@@ -123,9 +124,42 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
         return isStoredStrict ? error : Dialects.recheck(format, text, error);
     }
 
-    /** Returns the error of a text that is about to be written, unless the stored value has one that is as bad. */
-    Optional<ValueWarning.Broken> newError(String text, Format typedAs) {
+    /** Only the extension says which of the line formats a value has. .env and INI have too many dialects to be validated. */
+    private FormatCheck checkSettings(String text) {
+        if (isNamed(Syntax.TOML)) {
+            return TomlSettings.check(text);
+        }
+        return isNamed(Syntax.PROPERTIES) ? Assignments.checkProperties(text) : Formats.check(Format.SETTINGS, text);
+    }
+
+    private boolean isNamed(Syntax syntax) {
+        return Syntax.ofName(name).equals(Optional.of(syntax));
+    }
+
+    /** Returns what is wrong with a text that is about to be written, unless the stored value has the same fault. */
+    Optional<ValueWarning> warning(String text, Format typedAs) {
         Format format = selected.orElseGet(() -> detect(text, typedAs));
+        Optional<? extends ValueWarning> error = newError(format, text);
+        Optional<? extends ValueWarning> found = error.isPresent() ? error : slip(format, text);
+        return found.map(warning -> warning);
+    }
+
+    /** Finds a mistake that is no syntax error. INI and .env may repeat names, and in TOML that is an error. */
+    private Optional<? extends ValueWarning> slip(Format format, String text) {
+        return switch (format) {
+            case JSON -> ValueWarning.Repeated.of(Syntax.JSON, stored, text);
+            case YAML -> ValueWarning.Repeated.of(Syntax.YAML, stored, text);
+            case SETTINGS ->
+                isNamed(Syntax.PROPERTIES)
+                        ? ValueWarning.Repeated.of(Syntax.PROPERTIES, stored, text)
+                        : Optional.empty();
+            case PLAIN -> selected.isPresent() ? Optional.empty() : ValueWarning.UnpairedBrace.of(stored, text);
+            case XML -> Optional.empty();
+        };
+    }
+
+    /** Returns the error of a text that is about to be written, unless the stored value has one that is as bad. */
+    Optional<ValueWarning.Broken> newError(Format format, String text) {
         if (!(check(format, text) instanceof FormatCheck.Invalid error) || hadError(format, text)) {
             return Optional.empty();
         }
@@ -143,7 +177,8 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
         return !isParsed(storedAs, stored) || isParsed(format, text);
     }
 
-    private static boolean isParsed(Format format, String text) {
-        return Formats.checkSyntax(format, text) instanceof FormatCheck.Valid;
+    private boolean isParsed(Format format, String text) {
+        FormatCheck syntax = format == Format.SETTINGS ? checkSettings(text) : Formats.checkSyntax(format, text);
+        return syntax instanceof FormatCheck.Valid;
     }
 }

@@ -15,9 +15,7 @@ public final class SyntaxErrors {
             return Optional.empty();
         }
         KeyFormat key = new KeyFormat(Optional.empty(), text, name);
-        FormatCheck check = Syntax.ofName(name).equals(Optional.of(Syntax.TOML))
-                ? TomlSettings.check(text)
-                : key.check(key.detect(text, Format.PLAIN), text);
+        FormatCheck check = key.check(key.detect(text, Format.PLAIN), text);
         return check instanceof FormatCheck.Invalid error ? Optional.of(error) : Optional.empty();
     }
 }

@@ -6,6 +6,9 @@ import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.kubernetes.Protobuf;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A warning to show before a value is written. Immutable. */
@@ -53,7 +56,59 @@ public sealed interface ValueWarning {
     record Broken(Format format, FormatCheck.Invalid error) implements ValueWarning {
 
         public static Optional<Broken> of(String before, String value) {
-            return new KeyFormat(Optional.empty(), before, "").newError(value, Format.PLAIN);
+            KeyFormat key = new KeyFormat(Optional.empty(), before, "");
+            return key.newError(key.detect(value, Format.PLAIN), value);
+        }
+    }
+
+    /**
+     * The new value sets a name more often than the old one, and more than once.
+     *
+     * @param path as {@link FieldPath} prints it
+     */
+    record Repeated(String path) implements ValueWarning {
+
+        static Optional<Repeated> of(Syntax syntax, String before, String value) {
+            List<String> repeats = repeats(syntax, value);
+            if (repeats.isEmpty()) {
+                return Optional.empty();
+            }
+            Map<String, Integer> allowed = new HashMap<>();
+            repeats(syntax, before).forEach(path -> allowed.merge(withoutIndexes(path), 1, Integer::sum));
+            for (String path : repeats) {
+                if (allowed.merge(withoutIndexes(path), -1, Integer::sum) < 0) {
+                    return Optional.of(new Repeated(path));
+                }
+            }
+            return Optional.empty();
+        }
+
+        private static List<String> repeats(Syntax syntax, String text) {
+            return Outline.of(syntax, text).map(Outline::repeats).orElse(List.of()).stream()
+                    .map(repeat -> FieldPath.of(repeat.again()))
+                    .toList();
+        }
+
+        /** An old repeat moves when an element or a document is inserted before it. */
+        private static String withoutIndexes(String path) {
+            return path.replaceAll("^\\[\\d+]\\.?|\\[\\d+]", "");
+        }
+    }
+
+    /** A text with blocks, such as nginx's configuration, had as many closing braces as opening ones, and no longer has. */
+    record UnpairedBrace() implements ValueWarning {
+
+        static Optional<UnpairedBrace> of(String before, String value) {
+            boolean hasBlocks =
+                    before.lines().anyMatch(line -> line.stripTrailing().endsWith("{"));
+            return hasBlocks && isPaired(before) && !isPaired(value)
+                    ? Optional.of(new UnpairedBrace())
+                    : Optional.empty();
+        }
+
+        private static boolean isPaired(String text) {
+            return text.chars().filter(c -> c == '{').count()
+                    == text.chars().filter(c -> c == '}').count();
         }
     }
 
@@ -71,6 +126,6 @@ public sealed interface ValueWarning {
         return LostBytes.of(value)
                 .<ValueWarning>map(warning -> warning)
                 .or(() -> BrokenMessage.of(before, value))
-                .or(() -> ByteKind.of(value).isText() ? format.newError(value.text(), typedAs) : Optional.empty());
+                .or(() -> ByteKind.of(value).isText() ? format.warning(value.text(), typedAs) : Optional.empty());
     }
 }

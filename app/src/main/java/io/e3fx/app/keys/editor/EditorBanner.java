@@ -208,6 +208,18 @@ final class EditorBanner {
                         texts.get("banner.protobuf.title"),
                         texts.get("banner.protobuf.sentence"),
                         saveAnyway);
+            case ValueWarning.Repeated(String path) ->
+                banner.display(
+                        Banner.Tone.WARNING,
+                        texts.get("banner.repeated.title"),
+                        texts.get("banner.repeated.sentence", path),
+                        saveAnyway);
+            case ValueWarning.UnpairedBrace _ ->
+                banner.display(
+                        Banner.Tone.WARNING,
+                        texts.get("banner.brace.title"),
+                        texts.get("banner.brace.sentence"),
+                        saveAnyway);
             case ValueWarning.Broken(Format format, FormatCheck.Invalid error) ->
                 banner.display(
                         Banner.Tone.WARNING,

@@ -263,6 +263,8 @@ public final class PreviewValue extends VBox implements AutoCloseable {
             switch (warning.orElse(null)) {
                 case ValueWarning.Broken broken ->
                     warnings.add(ui.text("broken", key, context.texts().get("format." + broken.format())));
+                case ValueWarning.Repeated(String path) -> warnings.add(ui.text("repeated", key, path));
+                case ValueWarning.UnpairedBrace _ -> warnings.add(ui.text("brace", key));
                 case ValueWarning.BrokenMessage _ -> warnings.add(ui.text("protobuf", key));
                 case ValueWarning.LostBytes _ -> {}
                 case null -> {}

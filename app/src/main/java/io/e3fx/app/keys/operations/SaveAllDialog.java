@@ -129,6 +129,8 @@ public final class SaveAllDialog extends RequestDialog {
         return switch (found) {
             case ValueWarning.LostBytes _ -> ui.text("lostBytes", key);
             case ValueWarning.BrokenMessage _ -> ui.text("protobuf", key);
+            case ValueWarning.Repeated(String path) -> ui.text("repeated", key, path);
+            case ValueWarning.UnpairedBrace _ -> ui.text("brace", key);
             case ValueWarning.Broken broken -> ui.text("broken", key, page.text("format." + broken.format()));
         };
     }

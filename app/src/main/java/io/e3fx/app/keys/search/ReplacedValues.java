@@ -2,6 +2,7 @@ package io.e3fx.app.keys.search;
 
 import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.Excerpts;
+import io.e3fx.app.format.KeyFormat;
 import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.keys.operations.Preview;
 import io.e3fx.app.ui.Controls;
@@ -18,6 +19,7 @@ import io.e3fx.keyspace.disk.DiskLists;
 import io.e3fx.keyspace.formats.Losses;
 import io.e3fx.keyspace.plan.Differences;
 import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.task.ReadProgress;
 import io.e3fx.keyspace.task.TaskFailure.Blocked;
 import java.nio.charset.Charset;
@@ -92,7 +94,7 @@ final class ReplacedValues {
             when reason == Replacement.Reason.NO_MATCH && keepsOtherCase -> omit(row, value, ui.text("onlyOtherCase"));
             case Replacement.Result.Unchanged(var reason) -> omit(row, value, ui.text("reason." + reason));
             case Replacement.Result.Replaced replaced -> {
-                List<String> doubts = doubts(before, value.charset(), replaced);
+                List<String> doubts = doubts(value, before, replaced);
                 doubtful.set(row, !doubts.isEmpty());
                 doubts.add(ui.text("replacements", replaced.count()));
                 if (keepsOtherCase) {
@@ -111,7 +113,8 @@ final class ReplacedValues {
     }
 
     /** Returns why the new value may not be what the user means. */
-    List<String> doubts(Bytes before, Charset charset, Replacement.Result.Replaced replaced) {
+    List<String> doubts(Value value, Bytes before, Replacement.Result.Replaced replaced) {
+        Charset charset = value.charset();
         List<String> doubts = new ArrayList<>();
         int inWords = replaced.count() - replacement.countWholeWords(before, charset);
         if (inWords > 0) {
@@ -120,15 +123,25 @@ final class ReplacedValues {
         if (replaced.skippedCount() > 0) {
             doubts.add(ui.text("partial", replaced.skippedCount()));
         }
-        if (ValueWarning.LostBytes.of(EncodedText.toUtf8(replaced.value(), charset))
-                .isPresent()) {
-            doubts.add(ui.text("lostBytes"));
-        }
-        if (ValueWarning.BrokenMessage.of(before, replaced.value()).isPresent()) {
-            doubts.add(ui.text("protobuf"));
-        }
         replacement.doubts(before, charset, replaced).forEach(doubt -> doubts.add(describe(doubt)));
+        Bytes old = EncodedText.toUtf8(before, charset);
+        KeyFormat format = new KeyFormat(
+                Optional.empty(), KeyFormat.textOf(old), value.key().toString());
+        ValueWarning.of(format, Format.PLAIN, old, EncodedText.toUtf8(replaced.value(), charset))
+                .map(this::describe)
+                .filter(warning -> !doubts.contains(warning))
+                .ifPresent(doubts::add);
         return doubts;
+    }
+
+    private String describe(ValueWarning warning) {
+        return switch (warning) {
+            case ValueWarning.LostBytes _ -> ui.text("lostBytes");
+            case ValueWarning.BrokenMessage _ -> ui.text("protobuf");
+            case ValueWarning.Broken broken -> describe(new Replacement.Doubt.Broken(broken.format()));
+            case ValueWarning.Repeated(String path) -> ui.text("repeated", path);
+            case ValueWarning.UnpairedBrace _ -> ui.text("brace");
+        };
     }
 
     private String describe(Replacement.Doubt doubt) {

@@ -40,9 +40,12 @@ final class ReplacementProof {
 
     private static final Pattern COMMAND_LINE = Pattern.compile(OPTION);
 
-    /** Matches a text that ends inside a URL, a path or an address, an unquoted {@code name=value}, or a command line. */
-    private static final Pattern SYNTAX_BEFORE = Pattern.compile(
-            "(://\\S*+|[/\\\\@][\\p{L}\\d_.-]*+|[.:][\\w-]++|=[ \\t]*+(?![\"'])[^\\n]*+|" + OPTION + "[^\\n]*+)\\z");
+    /** Matches a text that ends inside a URL, a path, an unquoted {@code name=value}, or a command line. */
+    private static final Pattern SYNTAX_BEFORE =
+            Pattern.compile("(://\\S*+|[/\\\\@][\\p{L}\\d_.-]*+|=[ \\t]*+(?![\"'])[^\\n]*+|" + OPTION + "[^\\n]*+)\\z");
+
+    /** Matches the old text before a later part of a host or an address. */
+    private static final Pattern ADDRESS_BEFORE = Pattern.compile("\\w[.:]");
 
     /** Matches the rest of a path, an address or a directive. */
     private static final Pattern SYNTAX_AFTER = Pattern.compile("[\\w-]*+([/@;]|[.:]\\w)");
@@ -216,7 +219,7 @@ final class ReplacementProof {
                 String character = Character.toString(c);
                 if (!old.contains(character)
                         && !isInWord(c)
-                        && !(fitsSentence(c, added) && isInSentence(replaced, text, matcher.end()))) {
+                        && !(fitsSentence(c, added) && isInSentence(replaced, text, matcher))) {
                     special.add(character);
                 }
                 if (!old.contains(character)
@@ -246,9 +249,14 @@ final class ReplacementProof {
         return c == ' ' ? added.strip().equals(added) : c > '~' && !Excerpts.isInvisible(c);
     }
 
-    /** Judges the place between {@code before} and the offset {@code end} of the old text. */
-    private static boolean isInSentence(StringBuilder before, String text, int end) {
-        if (SYNTAX_AFTER.matcher(text).region(end, text.length()).lookingAt()) {
+    /** Judges the place that follows {@code before}, in the replacement of the current match. */
+    private static boolean isInSentence(StringBuilder before, String text, ValueMatcher match) {
+        boolean followsAddress = ADDRESS_BEFORE
+                .matcher(text)
+                .region(Math.max(0, match.start() - 2), match.start())
+                .matches();
+        if (followsAddress
+                || SYNTAX_AFTER.matcher(text).region(match.end(), text.length()).lookingAt()) {
             return false;
         }
         return !SYNTAX_BEFORE

@@ -106,6 +106,21 @@ class CertainReplaceTest extends EditorWindow {
     }
 
     @Test
+    void saveNamesARepeatedSetting() {
+        put("/app.properties", "pay.retry=2\npay.host=a\n");
+        connect();
+        focusKey("/app.properties");
+        driver.press(KeyCode.SHORTCUT, KeyCode.END);
+        driver.type("pay.retry=9");
+
+        run(AppCommand.SAVE);
+        driver.expect("the warning", () -> driver.showsPartly("“pay.retry” is set more than once"));
+        assertThat(get("/app.properties")).doesNotContain("9");
+        driver.click("Save anyway");
+        assertThat(get("/app.properties")).endsWith("pay.retry=9");
+    }
+
+    @Test
     void saveAsksNothingAboutAddressesThatParseAsProtobuf() {
         String addresses = "192.109.82.120:2379,10.238.10.172:2379,192.35.158.21:2379";
         put("/endpoints", addresses);

@@ -9,9 +9,11 @@ import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.app.ui.value.Replacement;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
@@ -30,6 +32,7 @@ class ReplaceCasesTest {
             return Outcome.ASK;
         }
         ReplacedValues preview = new ReplacedValues(replacement, new Controls(Texts.load(), "replaceFound"));
-        return preview.doubts(value, UTF_8, replaced).isEmpty() ? Outcome.WRITE : Outcome.ASK;
+        ReplacedValues.Value key = new ReplacedValues.Value(Key.of(input.text("key")), UTF_8, Optional.empty());
+        return preview.doubts(key, value, replaced).isEmpty() ? Outcome.WRITE : Outcome.ASK;
     }
 }

@@ -1,5 +1,6 @@
 package io.e3fx.keyspace.formats;
 
+import io.e3fx.keyspace.syntax.FormatCheck;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -60,6 +61,23 @@ public final class Assignments {
             return Optional.of(found);
         } catch (InvalidFileException _) {
             return Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Validates a properties file, in which only a Unicode escape can be wrong. */
+    public static FormatCheck checkProperties(String text) {
+        if (!text.contains("\\u")) {
+            return new FormatCheck.Valid();
+        }
+        try {
+            PropertiesFile.read(text.lines().iterator(), (entry, first, _) -> PropertiesFile.load(entry, first));
+            return new FormatCheck.Valid();
+        } catch (InvalidFileException e) {
+            return e.fault() == InvalidFileException.Fault.ESCAPE
+                    ? new FormatCheck.Invalid((Integer) e.arguments()[0], 1, "Malformed \\uxxxx encoding")
+                    : new FormatCheck.Unchecked(FormatCheck.Reason.TOO_LARGE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -35,8 +35,11 @@ public final class Excerpts {
     }
 
     private static void append(Setting node, StringBuilder out) {
-        if (!node.isObject() && !node.isArray()) {
-            out.append(node.isString() ? quoted(node.text()) : node.text());
+        if (!node.properties().isEmpty()) {
+            out.append(visible(node.properties())).append(' ');
+        }
+        if (!node.isContainer()) {
+            out.append(scalar(node));
             return;
         }
         out.append(node.isObject() ? '{' : '[');
@@ -46,6 +49,15 @@ public final class Excerpts {
             append(child, out);
         }
         out.append(node.isObject() ? '}' : ']');
+    }
+
+    private static String scalar(Setting node) {
+        if (node.kind() == Setting.Kind.NULL) {
+            return "null";
+        }
+        String text = node.text();
+        boolean needsQuotes = node.isString() || text.isEmpty() || !text.strip().equals(text);
+        return needsQuotes ? quoted(text) : visible(text);
     }
 
     static String quoted(String text) {

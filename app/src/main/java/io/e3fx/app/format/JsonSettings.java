@@ -57,6 +57,19 @@ public final class JsonSettings {
         });
     }
 
+    /** Whether the text of a root has comments. */
+    static boolean hasComments(Setting root) {
+        JsonSettings reader = new JsonSettings(root.source());
+        while (reader.skipSeparators() < reader.text.length() && !reader.hasComment) {
+            if (reader.text.charAt(reader.at) == '"') {
+                reader.skipString();
+            } else {
+                reader.at++;
+            }
+        }
+        return reader.hasComment;
+    }
+
     private Optional<Setting> read(JsonFactory factory) {
         int first = skipSeparators();
         boolean opens = text.startsWith("{", first) || text.startsWith("[", first);

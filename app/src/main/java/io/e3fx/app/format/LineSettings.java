@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LineSettings {
 
-    private static final Pattern SECTION = Pattern.compile("\\[\\[?\\h*+([^\\[\\]]+?)\\h*+]]?\\h*+(?:[#;].*)?");
+    private static final Pattern SECTION = Pattern.compile("\\[\\[?\\h*+([^\\[\\]]++)]]?\\h*+(?:[#;].*)?");
 
     /** A name that any of the dialects can have, with its equals sign. An element of a TOML array does not match. */
     private static final Pattern ASSIGNED = Pattern.compile(
@@ -109,7 +109,8 @@ final class LineSettings {
         Matcher header = inLine(SECTION);
         if (header.matches()) {
             endSection();
-            section = new Name(header.group(1), header.start(1), header.end(1));
+            String name = header.group(1).stripTrailing();
+            section = new Name(name, header.start(1), header.start(1) + name.length());
             current = new ArrayList<>();
             return true;
         }

@@ -25,11 +25,15 @@ public record Outline(Setting root) {
      * @param name the key's name or path, of which only the extension counts
      */
     public static Optional<Outline> of(String name, String text) {
+        Optional<Syntax> named = Syntax.ofName(name).filter(syntax -> syntax != Syntax.JSON);
+        if (named.equals(Optional.of(Syntax.TOML))) {
+            // A header such as ["a b"] is JSON too.
+            return of(Syntax.TOML, text).or(() -> of(Syntax.JSON, text));
+        }
         Optional<Outline> json = of(Syntax.JSON, text);
         if (json.isPresent() || text.length() > Setting.MAX_CHARACTERS) {
             return json;
         }
-        Optional<Syntax> named = Syntax.ofName(name).filter(syntax -> syntax != Syntax.JSON);
         if (named.isPresent()) {
             return of(named.get(), text);
         }

@@ -144,7 +144,7 @@ public final class Setting {
         return to;
     }
 
-    /** The YAML anchor and tag that precede the value, such as {@code &base}; otherwise empty. */
+    /** The YAML anchor and tag that precede the value, such as {@code &base}, or {@code ---} for several documents. */
     public String properties() {
         return properties;
     }
@@ -214,6 +214,9 @@ public final class Setting {
         if (kind != other.kind || !properties.equals(other.properties) || children.size() != other.children.size()) {
             return false;
         }
+        if (kind == Kind.NULL) {
+            return true;
+        }
         if (!isContainer()) {
             return mayBeExpanded() ? spelling().equals(other.spelling()) : text().equals(other.text());
         }
@@ -272,7 +275,7 @@ public final class Setting {
     long dataHash() {
         if (hash == 0) {
             long sum = kind.name().hashCode();
-            if (!isContainer()) {
+            if (!isContainer() && kind != Kind.NULL) {
                 sum = mixed(sum) + text().hashCode();
             }
             for (Setting child : children) {

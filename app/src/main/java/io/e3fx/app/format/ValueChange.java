@@ -1,6 +1,7 @@
 package io.e3fx.app.format;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,11 +20,15 @@ public sealed interface ValueChange {
         ORDER,
         /** The whitespace or the escapes of JSON differ. */
         SPACING,
-        LINE_ENDINGS
+        LINE_ENDINGS,
+        /** In a format that has comments, they or the layout differ. */
+        COMMENTS,
+        /** In a format that has comments, the order of the settings differs, and perhaps comments or the layout. */
+        ORDER_OR_COMMENTS
     }
 
     /**
-     * Fields of JSON or of a Kubernetes object differ.
+     * Settings, or the fields of a Kubernetes object, differ.
      *
      * @param parts the first fields, with timestamps and revisions last, because they change with every write
      * @param layout a difference in layout that a formatted diff does not show
@@ -76,18 +81,16 @@ public sealed interface ValueChange {
         return ValueComparison.isBookkeeping(name);
     }
 
-    /** Whether the values are JSON that differs only in the order of fields, spacing or escapes. May be slow. */
-    static boolean isOnlyLayout(Bytes before, Bytes after) {
+    /** Whether the values of a key differ only in the order of their settings, comments or layout. May be slow. */
+    static boolean isOnlyLayout(Key key, Bytes before, Bytes after) {
         if (before.equals(after) || ByteKind.of(before) != ByteKind.TEXT || ByteKind.of(after) != ByteKind.TEXT) {
             return false;
         }
-        return JsonSettings.parse(before.text())
-                .flatMap(old -> JsonSettings.parse(after.text()).filter(old::hasDataOf))
-                .isPresent();
+        return ValueComparison.haveSameSettings(key, before.text(), after.text());
     }
 
-    /** Compares two values. May be slow. */
-    static ValueChange between(Bytes before, Bytes after) {
-        return ValueComparison.compare(before, after);
+    /** Compares two values of a key, whose extension may tell their format. May be slow. */
+    static ValueChange between(Key key, Bytes before, Bytes after) {
+        return ValueComparison.compare(key, before, after);
     }
 }

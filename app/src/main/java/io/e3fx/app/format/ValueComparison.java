@@ -3,12 +3,15 @@ package io.e3fx.app.format;
 import io.e3fx.app.format.ValueChange.Part;
 import io.e3fx.app.format.ValueChange.SameData;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.keyspace.kubernetes.Disclosure;
 import io.e3fx.keyspace.kubernetes.KubernetesObject;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -31,7 +34,7 @@ final class ValueComparison {
 
     private ValueComparison() {}
 
-    static ValueChange compare(Bytes before, Bytes after) {
+    static ValueChange compare(Key key, Bytes before, Bytes after) {
         if (before.equals(after)) {
             return new ValueChange.Identical();
         }
@@ -43,7 +46,7 @@ final class ValueComparison {
         }
         boolean isText = ByteKind.of(before) == ByteKind.TEXT && ByteKind.of(after) == ByteKind.TEXT;
         if (isText) {
-            return ofTexts(before.text(), after.text());
+            return ofTexts(key, before.text(), after.text());
         }
         // The other value may be a copy of the Secret that is too corrupt to be recognized and masked.
         if (Stream.of(old, now).flatMap(Optional::stream).anyMatch(KubernetesObject::isSecret)) {
@@ -52,7 +55,7 @@ final class ValueComparison {
         Optional<String> oldText = ByteKind.decoded(before, 0);
         Optional<String> newText = ByteKind.decoded(after, 0);
         boolean isReadable = oldText.isPresent() && newText.isPresent() && !oldText.equals(newText);
-        return isReadable ? ofTexts(oldText.get(), newText.get()) : binary;
+        return isReadable ? ofTexts(key, oldText.get(), newText.get()) : binary;
     }
 
     /** Managed fields are compared only if nothing else differs. */
@@ -69,10 +72,41 @@ final class ValueComparison {
         return Optional.empty();
     }
 
-    private static ValueChange ofTexts(String before, String after) {
-        return JsonSettings.parse(before)
-                .flatMap(old -> JsonSettings.parse(after).map(now -> ofJson(old, now)))
-                .orElseGet(() -> ofLines(new DiffTexts(before, after).readable()));
+    private record Roots(Setting before, Setting after) {}
+
+    /** Empty unless both texts have settings in one syntax. YAML must also have one document on both sides, or several. */
+    private static Optional<Roots> roots(Key key, String before, String after) {
+        String name = key.bytes().text();
+        return Outline.of(name, before)
+                .flatMap(old -> Outline.of(name, after).map(now -> new Roots(old.root(), now.root())))
+                .filter(both -> both.before.syntax() == both.after.syntax())
+                .filter(both -> both.before.properties().equals(both.after.properties()));
+    }
+
+    static boolean haveSameSettings(Key key, String before, String after) {
+        return roots(key, before, after)
+                .filter(both -> both.before.hasDataOf(both.after))
+                .isPresent();
+    }
+
+    private static ValueChange ofTexts(Key key, String before, String after) {
+        Optional<Roots> roots = roots(key, before, after);
+        if (roots.isPresent() && isStrictJson(roots.get().before) && isStrictJson(roots.get().after)) {
+            return ofJson(roots.get().before, roots.get().after);
+        }
+        if (roots.isEmpty() || lines(before).equals(lines(after))) {
+            return ofLines(new DiffTexts(before, after).readable());
+        }
+        ValueComparison found = new ValueComparison();
+        found.compare("", roots.get().before, roots.get().after);
+        if (found.count == 0) {
+            return found.isReordered ? SameData.ORDER_OR_COMMENTS : SameData.COMMENTS;
+        }
+        return found.fields(found.isReordered ? Optional.of(SameData.ORDER) : Optional.empty());
+    }
+
+    private static boolean isStrictJson(Setting root) {
+        return root.syntax() == Syntax.JSON && !JsonSettings.hasComments(root);
     }
 
     private static ValueChange ofJson(Setting before, Setting after) {
@@ -87,11 +121,15 @@ final class ValueComparison {
         } else if (found.isReordered) {
             layout = Optional.of(SameData.ORDER);
         }
+        return found.fields(layout);
+    }
+
+    private ValueChange fields(Optional<SameData> layout) {
         return new ValueChange.Fields(
-                Stream.concat(found.parts.stream(), found.bookkeeping.stream())
+                Stream.concat(parts.stream(), bookkeeping.stream())
                         .limit(ValueChange.MAX_PARTS)
                         .toList(),
-                found.count,
+                count,
                 layout);
     }
 
@@ -101,6 +139,9 @@ final class ValueComparison {
                 addField(path, Optional.of(before), Optional.of(after));
             }
             return;
+        }
+        if (!before.properties().equals(after.properties())) {
+            add(path, () -> Part.of(path, properties(before), properties(after)));
         }
         int[] places = after.isObject() ? after.placesIn(before) : elementPlaces(before, after);
         BitSet moved = after.isObject() ? new BitSet() : Anchors.moved(places);
@@ -128,10 +169,21 @@ final class ValueComparison {
         }
     }
 
+    private static Optional<String> properties(Setting container) {
+        return Optional.of(Excerpts.visible(container.properties())).filter(text -> !text.isEmpty());
+    }
+
     private static int[] elementPlaces(Setting before, Setting after) {
-        return differInOneValue(before, after)
-                ? IntStream.range(0, after.children().size()).toArray()
-                : new ElementPairing(before.children(), after.children()).oldPlaces();
+        int size = after.children().size();
+        if (differInOneValue(before, after)) {
+            return IntStream.range(0, size).toArray();
+        }
+        ElementPairing pairing = new ElementPairing(before.children(), after.children());
+        // "Added" and "removed" would say nothing about whole documents.
+        boolean isByPosition = after.properties().equals(YamlSettings.DOCUMENTS)
+                && before.children().size() == size
+                && !pairing.isCertain();
+        return isByPosition ? IntStream.range(0, size).toArray() : pairing.oldPlaces();
     }
 
     /** Naming the only value that differs is exact, whichever element has it. */
@@ -151,7 +203,8 @@ final class ValueComparison {
 
     /** Compares JSON inside two strings by field. Returns false if there is none, or if its data is equal. */
     private boolean compareEmbedded(String path, Setting before, Setting after) {
-        if (!before.isString() || !after.isString()) {
+        boolean isText = before.isString() || before.kind() == Setting.Kind.UNTYPED;
+        if (!isText || before.kind() != after.kind() || !before.properties().equals(after.properties())) {
             return false;
         }
         Optional<Setting> old = JsonSettings.parse(before.text());
@@ -164,13 +217,23 @@ final class ValueComparison {
     }
 
     private void addField(String path, Optional<Setting> before, Optional<Setting> after) {
+        add(path, () -> {
+            Optional<String> old = before.map(Excerpts::of);
+            Optional<String> now = after.map(Excerpts::of);
+            // In .env, only the quotes may show whether a variable is expanded.
+            Function<Setting, String> spelled = setting -> Excerpts.visible(setting.spelling());
+            return old.equals(now) ? Part.of(path, before.map(spelled), after.map(spelled)) : Part.of(path, old, now);
+        });
+    }
+
+    private void add(String path, Supplier<Part> part) {
         count++;
         if (parts.size() == ValueChange.MAX_PARTS) {
             return;
         }
         List<Part> list = isBookkeeping(path) ? bookkeeping : parts;
         if (list.size() < ValueChange.MAX_PARTS) {
-            list.add(Part.of(path, before.map(Excerpts::of), after.map(Excerpts::of)));
+            list.add(part.get());
         }
     }
 
@@ -181,10 +244,8 @@ final class ValueComparison {
     }
 
     private static ValueChange ofLines(DiffTexts texts) {
-        List<String> old =
-                ValueLines.of(texts.before()).stream().map(ValueLines::text).toList();
-        List<String> now =
-                ValueLines.of(texts.after()).stream().map(ValueLines::text).toList();
+        List<String> old = lines(texts.before());
+        List<String> now = lines(texts.after());
         List<Part> lines = new ArrayList<>();
         int changed = 0;
         for (ValueLines.Hunk hunk : ValueLines.hunks(old, now)) {
@@ -199,6 +260,10 @@ final class ValueComparison {
             }
         }
         return changed == 0 ? SameData.LINE_ENDINGS : new ValueChange.Lines(List.copyOf(lines), changed);
+    }
+
+    private static List<String> lines(String text) {
+        return ValueLines.of(text).stream().map(ValueLines::text).toList();
     }
 
     private static Optional<String> lineAt(List<String> lines, int index) {

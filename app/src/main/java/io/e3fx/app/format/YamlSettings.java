@@ -23,6 +23,9 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 /** Builds settings from the events of the YAML parser. Not thread-safe. */
 final class YamlSettings {
 
+    /** The {@linkplain Setting#properties properties} that tell several documents from a sequence. */
+    static final String DOCUMENTS = "---";
+
     private static final String CORE_TAGS = "tag:yaml.org,2002:";
 
     /** The numbers that YAML 1.1 and 1.2 agree on. */
@@ -78,7 +81,8 @@ final class YamlSettings {
         return Optional.of(
                 documents.size() == 1
                         ? documents.getFirst()
-                        : Setting.container(reader.source, Kind.ARRAY, Name.none(0), 0, text.length(), documents));
+                        : Setting.container(reader.source, Kind.ARRAY, Name.none(0), 0, text.length(), documents)
+                                .withProperties(DOCUMENTS));
     }
 
     private void accept(Event event) {

@@ -46,7 +46,7 @@ public record PageContext(
 
     /** Returns the two values of a key as a diff shows them. Call it on the FX thread. */
     public ChangeSummaries.Values decrypted(Key key, Bytes before, Bytes after) {
-        return new ChangeSummaries.Values(before, after).decrypted(key, choices.encryption());
+        return new ChangeSummaries.Values(key, before, after).decrypted(choices.encryption());
     }
 
     public Scheduler clock() {

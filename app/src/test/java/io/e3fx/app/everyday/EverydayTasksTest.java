@@ -341,6 +341,26 @@ class EverydayTasksTest extends EditorWindow {
     }
 
     @Test
+    void comparesEnvironmentsWhoseSettingsHaveAnotherOrder() {
+        put("/dev/order.yaml", "cache:\n  port: 6379\nserver:\n  port: 80\n  timeout: 60\n");
+        put("/prod/order.yaml", "server:\n  timeout: 30\n  port: 80\ncache:\n  port: 6379\n");
+        put("/dev/pay.properties", "retry: 2\nregion=east\n");
+        put("/prod/pay.properties", "# reviewed\nregion=east\nretry=2\n");
+        connect();
+        clickIn("#key-tree", "/dev");
+
+        driver.choose(AppCommand.COMPARE_WITH);
+        typeInto("#compare-directory", "/prod");
+        driver.press(KeyCode.ENTER);
+
+        driver.expect("the setting", () -> driver.showsPartly("server.timeout: 60 \u2192 30"));
+        driver.expect("the order", () -> driver.showsPartly("Same settings; only their order"));
+        assertThat(driver.showsPartly("2 different")).isTrue();
+        assertThat(driver.showsPartly("1 different only in order, comments or layout"))
+                .isTrue();
+    }
+
+    @Test
     void exportsYamlAndImportsTheChangedFile() throws IOException {
         put("/app/host", "db1");
         put("/app/port", "80");

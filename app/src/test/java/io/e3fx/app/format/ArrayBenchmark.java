@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.Goal;
 import io.e3fx.app.GoalChecks;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
@@ -38,7 +39,7 @@ class ArrayBenchmark {
         long[] millis = new long[WARM_UP_ROUNDS + ROUNDS];
         for (int round = 0; round < millis.length; round++) {
             long startNanos = threads.getCurrentThreadCpuTime();
-            ValueChange change = ValueChange.between(before, after);
+            ValueChange change = ValueChange.between(Key.EMPTY, before, after);
             millis[round] = (threads.getCurrentThreadCpuTime() - startNanos) / 1_000_000;
             assertThat(change)
                     .isInstanceOfSatisfying(

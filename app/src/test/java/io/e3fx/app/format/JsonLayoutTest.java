@@ -3,6 +3,7 @@ package io.e3fx.app.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.keyspace.syntax.Formats;
@@ -80,7 +81,7 @@ class JsonLayoutTest {
         assertThat(JsonLayout.of("[".repeat(150) + values.apply(50_000) + "]".repeat(150)))
                 .as("too long once indented")
                 .isEmpty();
-        assertThat(ValueChange.between(Bytes.of(nested.apply(500)), Bytes.of(nested.apply(501))))
+        assertThat(ValueChange.between(Key.EMPTY, Bytes.of(nested.apply(500)), Bytes.of(nested.apply(501))))
                 .isInstanceOf(ValueChange.Lines.class);
     }
 }

@@ -45,6 +45,7 @@ class OutlineTest {
                 arguments("a.ini", "[s\na=1\n", NONE),
                 arguments("a.toml", "a.b=0x1F\n[[p]]\nd=1979-05-27 # c\n", "a.b NUMBER 0x1F|p[0].d UNTYPED 1979-05-27"),
                 arguments("a.toml", "a=1\na=2\n", NONE),
+                arguments("a.toml", "[\"a b\"]", ""),
                 arguments("a.toml", "a=" + "[".repeat(300) + "]".repeat(300), NONE),
                 arguments(
                         "a",

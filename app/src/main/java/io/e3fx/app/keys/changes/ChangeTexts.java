@@ -49,7 +49,7 @@ public final class ChangeTexts {
         };
         String summary = EntryPane.values(item.change())
                 .filter(_ -> item.change().kind() == Change.Kind.VALUE_CHANGED)
-                .map(both -> "   " + ChangeText.between(both.before(), both.after(), texts))
+                .map(both -> "   " + ChangeText.between(both, texts))
                 .orElse("");
         return key(item.change().key()) + "   " + state + summary;
     }

@@ -4,6 +4,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.Stored;
@@ -28,8 +29,7 @@ final class ChangedDialog {
 
         comparison.show(
                 texts.get("changes.conflict.sides", side(wanted, texts), side(current, texts)),
-                value(wanted),
-                value(current));
+                new ChangeSummaries.Values(conflict.key(), value(wanted), value(current)));
         Form form = page.form(Icon.WARNING, "changes.conflict");
 
         form.add(Nodes.label(page.cluster().access().display(conflict.key()), "dialog-path"));

@@ -214,7 +214,7 @@ final class EntryPane extends VBox {
     }
 
     static Optional<ChangeSummaries.Values> values(Change change) {
-        return ChangeSummaries.Values.of(value(change.before()), value(change.after()));
+        return ChangeSummaries.Values.of(change.key(), value(change.before()), value(change.after()));
     }
 
     private static Optional<Bytes> value(Optional<Stored> node) {
@@ -261,7 +261,7 @@ final class EntryPane extends VBox {
         boolean hasDiff = !before.equals(after);
         Nodes.show(comparison, hasDiff);
         if (hasDiff) {
-            comparison.show("", before, after);
+            comparison.show("", new ChangeSummaries.Values(change.orElseThrow().key(), before, after));
         }
         fitList();
         Nodes.show(items, !items.getItems().isEmpty());

@@ -270,7 +270,8 @@ final class EditorBanner {
 
     /** Returns what the concurrent change did. It is empty at first, and the banner is shown again once it is known. */
     private String summaryOf(KeyNode base, KeyNode now) {
-        Optional<ChangeSummaries.Values> change = ChangeSummaries.Values.of(base.value(), now.value());
+        Optional<ChangeSummaries.Values> change =
+                ChangeSummaries.Values.of(base.path().key(), base.value(), now.value());
         if (!change.equals(theirChange)) {
             // A click that began before this change must not overwrite it.
             overwrite.disarm();

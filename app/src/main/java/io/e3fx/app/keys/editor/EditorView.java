@@ -11,6 +11,7 @@ import io.e3fx.app.ui.Slot;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.TextAction;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.app.ui.diff.MergeView;
 import io.e3fx.app.ui.value.Finder;
@@ -362,31 +363,32 @@ public final class EditorView extends BorderPane implements AutoCloseable {
     }
 
     private Node compared(KeyNode base, Bytes text) {
-        compare(
-                texts.get("compare.draft", Texts.number(base.modRevision())),
-                base.value().orElse(Bytes.EMPTY),
-                text);
+        compare(base, texts.get("compare.draft", Texts.number(base.modRevision())), text);
         return comparison.get().view();
     }
 
     private Node comparedWithTheirs(EditState state, KeyNode base, Bytes text) {
         if (state instanceof EditState.Editing editing && editing.theirs() instanceof Theirs.Changed(KeyNode theirs)) {
             compare(
+                    theirs,
                     texts.get(
                             own.changeSource(theirs.path(), theirs.modRevision())
                                             .isPresent()
                                     ? "compare.own"
                                     : "compare.theirs",
                             Texts.number(theirs.modRevision())),
-                    theirs.value().orElse(Bytes.EMPTY),
                     text);
             return comparison.get().view();
         }
         return compared(base, text);
     }
 
-    private void compare(String heading, Bytes before, Bytes after) {
-        comparison.get().view().show(heading, value.toUtf8(before), value.toUtf8(after));
+    private void compare(KeyNode stored, String heading, Bytes draft) {
+        Bytes before = value.toUtf8(stored.value().orElse(Bytes.EMPTY));
+        comparison
+                .get()
+                .view()
+                .show(heading, new ChangeSummaries.Values(stored.path().key(), before, value.toUtf8(draft)));
     }
 
     private Node merged(Page.Merging merging) {

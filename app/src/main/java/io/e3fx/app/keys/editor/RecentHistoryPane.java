@@ -210,8 +210,8 @@ public final class RecentHistoryPane extends VBox implements AutoCloseable {
     private Retries.Call<Optional<ChangeSummaries.Values>> valuesOf(KeyEntry version) {
         KeyEntry previous = versions().get(versions().indexOf(version) + 1);
         EncryptionKeys encryption = choices.encryption();
-        return () -> ChangeSummaries.Values.of(previous.value(), version.value())
-                .map(both -> both.decrypted(version.key(), encryption));
+        return () -> ChangeSummaries.Values.of(version.key(), previous.value(), version.value())
+                .map(both -> both.decrypted(encryption));
     }
 
     private String preview(Bytes value) {

@@ -184,8 +184,9 @@ final class EventsView extends BorderPane {
     Retries.Call<Optional<ChangeSummaries.Values>> valuesOf(ObservedEvent seen) {
         Retries.Call<Optional<Bytes>> previous = previousValue(seen.event());
         EncryptionKeys encryption = page.context().choices().encryption();
-        return () -> ChangeSummaries.Values.of(previous.call(), node(seen).value())
-                .map(both -> both.decrypted(node(seen).path().key(), encryption));
+        return () -> ChangeSummaries.Values.of(
+                        node(seen).path().key(), previous.call(), node(seen).value())
+                .map(both -> both.decrypted(encryption));
     }
 
     /** The v3 watch omits the previous value. It is taken from the list if possible, and read at its revision if not. */

@@ -191,7 +191,10 @@ final class DirectoryHistoryDialog extends PastDialog<PastKeys.Changes> {
 
     private Retries.Call<Optional<Values>> valuesOf(Event change) {
         EncryptionKeys encryption = page.context().choices().encryption();
-        return () -> Values.of(valueBefore(change), change.node().value())
-                .map(both -> both.decrypted(change.node().path().key(), encryption));
+        return () -> Values.of(
+                        change.node().path().key(),
+                        valueBefore(change),
+                        change.node().value())
+                .map(both -> both.decrypted(encryption));
     }
 }

@@ -176,10 +176,10 @@ final class HistoryDialog extends PastDialog<PastKeys.Changes> {
     }
 
     private Retries.Call<Optional<ChangeSummaries.Values>> valuesOf(Event change) {
-        var both =
-                ChangeSummaries.Values.of(previousValue(change), change.node().value());
+        var both = ChangeSummaries.Values.of(
+                change.node().path().key(), previousValue(change), change.node().value());
         EncryptionKeys encryption = page.context().choices().encryption();
-        return () -> both.map(values -> values.decrypted(change.node().path().key(), encryption));
+        return () -> both.map(values -> values.decrypted(encryption));
     }
 
     @Override

@@ -109,12 +109,9 @@ final class LaterChange extends HBox {
         Bytes then = past.value().orElseThrow();
         return current.flatMap(KeyNode::value)
                 .filter(now -> !now.equals(then))
-                .map(now -> new ChangeSummaries.Values(then, now)
-                        .decrypted(past.path().key(), encryption))
-                .map(both -> new Found(
-                        both,
-                        ChangeText.between(
-                                both.before(), both.after(), page.context().texts())));
+                .map(now -> new ChangeSummaries.Values(past.path().key(), then, now).decrypted(encryption))
+                .map(both ->
+                        new Found(both, ChangeText.between(both, page.context().texts())));
     }
 
     private void show(Optional<Found> change) {

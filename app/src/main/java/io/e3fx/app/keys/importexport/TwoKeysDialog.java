@@ -3,6 +3,7 @@ package io.e3fx.app.keys.importexport;
 import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.RequestDialog;
+import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
@@ -70,8 +71,10 @@ final class TwoKeysDialog extends RequestDialog {
         showNames(both.stream().map(Operand::key).toList());
         comparison.show(
                 page.text("compare.selected.values"),
-                both.getFirst().value().orElseThrow(),
-                both.getLast().value().orElseThrow());
+                new ChangeSummaries.Values(
+                        both.getFirst().key().key(),
+                        both.getFirst().value().orElseThrow(),
+                        both.getLast().value().orElseThrow()));
         action().setDisable(false);
         comparison.focus();
     }

@@ -221,14 +221,14 @@ final class DeleteDialog extends RequestDialog {
     }
 
     /** Says what changed if the start of the value, which is all that fits, looks as before. */
-    private void showHiddenChange(Stored before, Stored current) {
+    private void showHiddenChange(Key key, Stored before, Stored current) {
         comparing.cancel();
         boolean looksUnchanged = KeyLines.value(before).equals(KeyLines.value(current));
         if (!looksUnchanged || before.value().equals(current.value())) {
             return;
         }
         Texts texts = context.texts();
-        ChangeSummaries.Values.of(before.value(), current.value())
+        ChangeSummaries.Values.of(key, before.value(), current.value())
                 .ifPresent(values -> comparing.run(() -> ChangeText.between(values, texts), newValue::setText));
     }
 
@@ -421,7 +421,7 @@ final class DeleteDialog extends RequestDialog {
             case WriteOutcome.Conflict conflict
             when conflict.current().orElse(null) instanceof KeyEntry current -> {
                 offerAnyway(current);
-                showHiddenChange(nodes.getFirst().stored(), current);
+                showHiddenChange(conflict.key(), nodes.getFirst().stored(), current);
                 showError(context.texts().get("delete.conflict"));
             }
             case WriteOutcome.Conflict _ ->

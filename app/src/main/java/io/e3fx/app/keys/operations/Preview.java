@@ -29,6 +29,10 @@ public record Preview(
         BitSet doubtful,
         Optional<ComparedSides> sides,
         Selection selection) {
+
+    /** YAML and TOML take about a second for this much, and the preview waits for it. JSON is far faster. */
+    private static final int MAX_COUNTED_BYTES = 4_000_000;
+
     /** Which rows are selected at first. A doubtful row or one with a lease never is. */
     public enum Selection {
         NOTHING,
@@ -129,16 +133,23 @@ public record Preview(
         return differences.rows(kind).cardinality();
     }
 
-    /** Counts the changed values that differ only in order or spacing. Blocks. */
+    /** Counts the changed values that differ only in order, comments or layout; 0 if that would take too long. Blocks. */
     int countLayouts() throws InterruptedException {
         BitSet changed = differences.rows(Kind.CHANGED);
         int count = 0;
+        long slowBytes = 0;
         for (int row = changed.nextSetBit(0); row >= 0; row = changed.nextSetBit(row + 1)) {
             if (Thread.interrupted()) {
                 differences.close();
                 throw new InterruptedException();
             }
-            if (isOnlyLayout(differences.get(row))) {
+            KeyDifference difference = differences.get(row);
+            Bytes value = difference.current().flatMap(KeyEntry::value).orElse(Bytes.EMPTY);
+            slowBytes += value.indexOf('{', 0) == 0 ? 0 : value.size();
+            if (slowBytes > MAX_COUNTED_BYTES) {
+                return 0;
+            }
+            if (isOnlyLayout(difference)) {
                 count++;
             }
         }
@@ -149,6 +160,8 @@ public record Preview(
     private static boolean isOnlyLayout(KeyDifference row) {
         Optional<Bytes> current = row.current().filter(key -> !key.expires()).flatMap(KeyEntry::value);
         Optional<Bytes> wanted = row.wanted().filter(key -> !key.expires()).flatMap(KeyEntry::value);
-        return current.isPresent() && wanted.isPresent() && ValueChange.isOnlyLayout(current.get(), wanted.get());
+        return current.isPresent()
+                && wanted.isPresent()
+                && ValueChange.isOnlyLayout(row.key(), current.get(), wanted.get());
     }
 }

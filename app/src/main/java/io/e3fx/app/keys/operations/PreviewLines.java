@@ -147,7 +147,7 @@ record PreviewLines(Texts texts, char separator, EncryptionKeys encryption, bool
     ChangeSummaries.Values values(KeyDifference row, boolean isReversed) {
         Bytes from = value(isReversed ? row.wanted() : row.current());
         Bytes to = value(isReversed ? row.current() : row.wanted());
-        return new ChangeSummaries.Values(from, to).decrypted(row.key(), encryption);
+        return new ChangeSummaries.Values(row.key(), from, to).decrypted(encryption);
     }
 
     private static Bytes value(Optional<KeyEntry> node) {

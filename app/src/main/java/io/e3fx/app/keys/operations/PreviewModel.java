@@ -23,7 +23,7 @@ final class PreviewModel implements AutoCloseable {
      * A preview as it was read.
      *
      * @param rows the row numbers in the order of the table, which ends with the identical keys
-     * @param layoutCount how many of the changed values differ only in order or spacing
+     * @param layoutCount how many of the changed values differ only in order, comments or layout
      */
     record Found(
             Preview preview,

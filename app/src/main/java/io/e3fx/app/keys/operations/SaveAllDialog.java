@@ -86,7 +86,7 @@ public final class SaveAllDialog extends RequestDialog {
         scope().watch(
                         table.selectedProperty(),
                         selected -> selected.ifPresent(
-                                draft -> comparison.show(draft.key().toString(), draft.before(), draft.after())));
+                                draft -> comparison.show(draft.key().toString(), values(draft))));
         warning = ui.label("warning", "field-problem");
         append(message(ui.text("sentence")), warning, table, comparison);
         addStyleClass("save-all-dialog");
@@ -177,6 +177,10 @@ public final class SaveAllDialog extends RequestDialog {
     }
 
     private static Retries.Call<Optional<ChangeSummaries.Values>> valuesOf(Preview draft) {
-        return () -> Optional.of(new ChangeSummaries.Values(draft.before(), draft.after()));
+        return () -> Optional.of(values(draft));
+    }
+
+    private static ChangeSummaries.Values values(Preview draft) {
+        return new ChangeSummaries.Values(draft.key().key(), draft.before(), draft.after());
     }
 }

@@ -8,6 +8,7 @@ import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.RequestDialog;
 import io.e3fx.app.ui.Table;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ChangeText;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.icons.Icon;
@@ -58,7 +59,8 @@ final class UnclaimedDialog extends RequestDialog {
     }
 
     private Row row(Draft draft) {
-        return new Row(draft, ChangeText.between(draft.readableBase(), draft.readableText(), texts));
+        var values = new ChangeSummaries.Values(draft.base().path().key(), draft.readableBase(), draft.readableText());
+        return new Row(draft, ChangeText.between(values, texts));
     }
 
     private void showRows(List<Row> rows) {

@@ -6,6 +6,7 @@ import io.e3fx.app.page.Page;
 import io.e3fx.app.ui.Form;
 import io.e3fx.app.ui.Impact;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.diff.ChangeSummaries;
 import io.e3fx.app.ui.diff.ComparisonView;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.TreePath;
@@ -30,7 +31,7 @@ record SaveFeedback(Page page, Runnable focusValue) implements EditorViewModel.L
     private void addDiff(Form form, TreePath key, Bytes before, Bytes after) {
         ComparisonView comparison =
                 new ComparisonView(page.context().background(), page.context().texts());
-        comparison.show(key.toString(), before, after);
+        comparison.show(key.toString(), new ChangeSummaries.Values(key.key(), before, after));
         comparison.addTo(form);
     }
 

@@ -32,16 +32,16 @@ public final class ChangeSummaries<R> implements AutoCloseable {
     /** More than any screen has rows. */
     private static final int MAX_CACHED = 500;
 
-    /** The values before and after a change. */
-    public record Values(Bytes before, Bytes after) {
+    /** The values before and after a change. The key's extension may tell their format. */
+    public record Values(Key key, Bytes before, Bytes after) {
         /** Empty unless both values are present. */
-        public static Optional<Values> of(Optional<Bytes> before, Optional<Bytes> after) {
-            return before.flatMap(old -> after.map(now -> new Values(old, now)));
+        public static Optional<Values> of(Key key, Optional<Bytes> before, Optional<Bytes> after) {
+            return before.flatMap(old -> after.map(now -> new Values(key, old, now)));
         }
 
         /** Opens what Kubernetes has encrypted. Values that differ only in their ciphertext stay as they are stored. */
-        public Values decrypted(Key key, EncryptionKeys encryption) {
-            Values opened = new Values(encryption.reveal(key, before), encryption.reveal(key, after));
+        public Values decrypted(EncryptionKeys encryption) {
+            Values opened = new Values(key, encryption.reveal(key, before), encryption.reveal(key, after));
             return opened.before.equals(opened.after) ? this : opened;
         }
     }

@@ -2,7 +2,6 @@ package io.e3fx.app.ui.diff;
 
 import io.e3fx.app.format.ValueChange;
 import io.e3fx.app.ui.Texts;
-import io.e3fx.client.Bytes;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
@@ -20,7 +19,7 @@ public final class ChangeText {
 
     /** Like {@link #between}, for a narrow column, in which unchanged text would push the new text out of view. */
     public static String brief(ChangeSummaries.Values values, Texts texts) {
-        ValueChange change = ValueChange.between(values.before(), values.after());
+        ValueChange change = ValueChange.between(values.key(), values.before(), values.after());
         if (change instanceof ValueChange.Lines lines) {
             return of(new ValueChange.Lines(shortened(lines.parts()), lines.count()), texts);
         }
@@ -35,8 +34,8 @@ public final class ChangeText {
     }
 
     /** Compares two values and words the result. May be slow. */
-    public static String between(Bytes before, Bytes after, Texts texts) {
-        return of(ValueChange.between(before, after), texts);
+    public static String between(ChangeSummaries.Values values, Texts texts) {
+        return of(ValueChange.between(values.key(), values.before(), values.after()), texts);
     }
 
     static String of(ValueChange change, Texts texts) {
@@ -74,9 +73,5 @@ public final class ChangeText {
                                 .map(rest -> texts.get("summary.rest", rest.count()))
                                 .orElse(""))
                 .orElseGet(() -> texts.get("summary.removed", before));
-    }
-
-    public static String between(ChangeSummaries.Values values, Texts texts) {
-        return between(values.before(), values.after(), texts);
     }
 }

@@ -13,6 +13,7 @@ import io.e3fx.app.ui.WrappingRow;
 import io.e3fx.app.ui.text.DisclosureBoxes;
 import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.icons.Icon;
 import io.e3fx.keyspace.kubernetes.Disclosure;
 import java.util.List;
@@ -49,6 +50,7 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
 
     private boolean isFollowing;
     private boolean hasSummary = true;
+    private Key key = Key.EMPTY;
     private Bytes before = Bytes.EMPTY;
     private Bytes after = Bytes.EMPTY;
 
@@ -70,7 +72,7 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
         next.setId("next-change");
         title.setMinWidth(0);
         HBox.setHgrow(title, Priority.SOMETIMES);
-        boxes = new DisclosureBoxes(texts, disclosure -> model.compare(before, after, disclosure));
+        boxes = new DisclosureBoxes(texts, disclosure -> model.compare(key, before, after, disclosure));
         bar = new WrappingRow("comparison-bar", title, count, Nodes.spacer(), previous, next);
         bar.getChildren().addAll(more);
         summary.setWrapText(true);
@@ -90,19 +92,16 @@ public final class ComparisonView extends BorderPane implements AutoCloseable {
      *
      * @param heading the title, which names the two values
      */
-    public void show(String heading, Bytes oldValue, Bytes newValue) {
+    public void show(String heading, ChangeSummaries.Values values) {
         title.setText(heading);
-        if (!oldValue.equals(before) || !newValue.equals(after)) {
-            before = oldValue;
-            after = newValue;
+        key = values.key();
+        if (!values.before().equals(before) || !values.after().equals(after)) {
+            before = values.before();
+            after = values.after();
             boxes.offerFor(List.of(before, after));
             boxes.select(new Disclosure(boxes.selected().managedFields(), false));
         }
-        model.compare(before, after, boxes.selected());
-    }
-
-    public void show(String heading, ChangeSummaries.Values values) {
-        show(heading, values.before(), values.after());
+        model.compare(key, before, after, boxes.selected());
     }
 
     /** The displayed lines as one text. Selecting a range in it selects the corresponding row and scrolls to it. */

@@ -5,6 +5,7 @@ import io.e3fx.app.format.ValueChange;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.Retries;
 import io.e3fx.keyspace.kubernetes.Disclosure;
 import java.util.List;
@@ -42,11 +43,12 @@ public final class ComparisonViewModel {
     }
 
     /** Decodes and compares two values, cancelling any earlier comparison. */
-    void compare(Bytes before, Bytes after, Disclosure disclosure) {
-        start(List.of(before, after, disclosure), () -> {
+    void compare(Key key, Bytes before, Bytes after, Disclosure disclosure) {
+        start(List.of(key, before, after, disclosure), () -> {
             DiffTexts texts = DiffTexts.of(before, after, disclosure);
             return new State.Ready(
-                    Difference.between(texts.before(), texts.after()), Optional.of(ValueChange.between(before, after)));
+                    Difference.between(texts.before(), texts.after()),
+                    Optional.of(ValueChange.between(key, before, after)));
         });
     }
 

@@ -21,6 +21,7 @@ import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.client.transport.Scheduler;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.kubernetes.Disclosure;
@@ -145,7 +146,7 @@ class ValueBenchmark {
             DiffTexts texts = DiffTexts.of(old, now, Disclosure.NONE);
             assertThat(Difference.between(texts.before(), texts.after()).addedCount())
                     .isEqualTo(2);
-            assertThat(ValueChange.between(old, now)).isInstanceOf(ValueChange.Fields.class);
+            assertThat(ValueChange.between(Key.EMPTY, old, now)).isInstanceOf(ValueChange.Fields.class);
             comparing[round] = (System.nanoTime() - startedAt) / 1_000_000;
         }
         System.out.printf(

@@ -81,7 +81,7 @@ class ImportExportWindowTest extends KitWindow {
         driver.expect("the dialog", () -> driver.hasFocus("#import-file"));
         driver.type(file.toString());
         driver.press(KeyCode.ENTER);
-        driver.expect("the counts", () -> driver.showsPartly("2 different only in order or spacing"));
+        driver.expect("the counts", () -> driver.showsPartly("2 different only in order, comments or layout"));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.e3fx.app.format.RandomJson;
 import io.e3fx.app.format.ValueChange;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.client.Bytes;
+import io.e3fx.client.Key;
 import io.e3fx.keyspace.kubernetes.Disclosure;
 import java.util.List;
 import java.util.Optional;
@@ -39,18 +40,51 @@ class ChangeTextTest {
         assertThat(summary(before, after)).isEqualTo(summary);
     }
 
+    /** A ¶ is a line break. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        a      | s:¶  t: 60¶c: 1       | c: 1¶s:¶  t: 30        | s.t: 60 → 30; the order of the fields differs too
+        a.yaml | a: 1¶b: x             | b: "x"¶a: 1            | Same settings; only their order, comments or layout differ
+        a.yaml | a: [1, 2]¶b:          | # c¶a:¶- 1¶- 2¶b: ~    | Same settings; only comments or layout differ
+        a.yaml | a: 1                  | a: "1"                 | a: 1 → "1"
+        a.yaml | a: no                 | a: "no"                | a: no → "no"
+        a.yaml | a: x                  | a: !secret x           | a: "x" → !secret "x"
+        a.yaml | a: [x, z]             | a: [z, x]              | a[0]: added "z"; a[1]: removed "z"
+        a.yaml | a: &p [1]¶b: &q [2]¶c: *p | a: &q [1]¶b: &p [2]¶c: *p | a: &p → &q; b: &q → &p
+        a.yaml | a:¶  b:¶  c: 1        | a:¶  b:¶    c: 1       | a.b: null → {"c": 1}; a.c: removed 1
+        a.yaml | a: 1¶---¶a: 2         | a: 3¶---¶a: 4          | [0].a: 1 → 3; [1].a: 2 → 4
+        a.yaml | - 1¶- [2]             | 1¶---¶[2]              | line 1: - 1 → 1; line 2: - [2] → ---; line 3: added [2]
+        a.yaml | a: 1¶b: 2             | a: 1¶b: [              | line 2: b: 2 → b: [
+        a.yaml | a: 1¶b: 2             | a: 1¶b: 2¶             | Only line endings differ
+        a.yaml | {"a": 1}              | a: 1                   | {"a": 1} → a: 1
+        a.json | {"a": 1}              | {"a": 1} // c          | Same settings; only comments or layout differ
+        a.properties | a.b=1¶c=2       | a.b=3¶c: 2             | a.b: 1 → 3
+        a.properties | a=1¶a=2         | a=2¶a=1                | a: 1 → 2; a: 2 → 1
+        a.properties | a=\\u4e2d       | a = 中                 | Same settings; only comments or layout differ
+        a.properties | a=1             | `a=1 `                 | a: 1 → "1 "
+        a.properties | a={"b":1}       | a={"b":2}              | a.b: 1 → 2
+        a      | a=\\u4e2d¶b=1         | a=中¶b=1               | a: \\u4e2d → 中
+        .env   | A="$B"                | A='$B'                 | A: "$B" → '$B'
+        a.ini  | [s]¶a=1¶[t]¶b=2       | [s]¶[t]¶b=2¶a=1        | s.a: removed 1; t.a: added 1
+        a.toml | [s]¶a=1¶b='x'         | s = {a=2, b="x"}       | s.a: 1 → 2
+        """)
+    void describesSettings(String key, String before, String after, String summary) {
+        assertThat(summary(key, before.replace('¶', '\n'), after.replace('¶', '\n')))
+                .isEqualTo(summary);
+    }
+
     @Test
     void briefTextOfAWholeStringHasNoEllipses() {
-        var values =
-                new ChangeSummaries.Values(Bytes.of("{\"host\":\"prod.db\"}"), Bytes.of("{\"host\":\"staging.db\"}"));
+        var values = new ChangeSummaries.Values(
+                Key.EMPTY, Bytes.of("{\"host\":\"prod.db\"}"), Bytes.of("{\"host\":\"staging.db\"}"));
 
         assertThat(ChangeText.brief(values, Texts.load())).isEqualTo("host: \"prod.db\" → \"staging.db\"");
     }
 
     @Test
     void describesLines() {
-        assertThat(summary("a:\n  b: true\nc: 1\n", "a:\n  b: false\nc: 1\nd: 2\n"))
-                .isEqualTo("line 2: b: true → b: false; line 4: added d: 2");
+        assertThat(summary("a {\n  b on\n}\n", "a {\n  b off\n}\nd 2\n"))
+                .isEqualTo("line 2: b on → b off; line 4: added d 2");
         assertThat(summary("a\nb", "a\r\nb\n")).isEqualTo("Only line endings differ");
         assertThat(summary("x".repeat(5_000) + "old", "x".repeat(5_000) + "new"))
                 .hasSizeLessThan(60)
@@ -89,10 +123,10 @@ class ChangeTextTest {
             Bytes before = Bytes.of(json.text());
             String formatted = JsonLayout.of(json.text()).orElseThrow().formatted();
             String leaf = json.leaves().get(seed % json.leaves().size());
-            assertThat(ValueChange.between(before, Bytes.of(formatted)))
+            assertThat(ValueChange.between(Key.EMPTY, before, Bytes.of(formatted)))
                     .as("seed %d", seed)
                     .isEqualTo(ValueChange.SameData.SPACING);
-            assertThat(ValueChange.between(before, Bytes.of(formatted.replace(leaf, "7"))))
+            assertThat(ValueChange.between(Key.EMPTY, before, Bytes.of(formatted.replace(leaf, "7"))))
                     .as("seed %d", seed)
                     .isInstanceOfSatisfying(
                             ValueChange.Fields.class,
@@ -114,6 +148,11 @@ class ChangeTextTest {
     }
 
     private static String summary(String before, String after) {
-        return ChangeText.between(Bytes.of(before), Bytes.of(after), Texts.load());
+        return summary("/a", before, after);
+    }
+
+    private static String summary(String key, String before, String after) {
+        return ChangeText.between(
+                new ChangeSummaries.Values(Key.of(key), Bytes.of(before), Bytes.of(after)), Texts.load());
     }
 }

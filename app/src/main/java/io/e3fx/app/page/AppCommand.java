@@ -139,6 +139,28 @@ public record AppCommand(
     public static final AppCommand MAXIMIZE_VALUE = new AppCommand(
                     "maximizeValue", Icon.MAXIMIZE, "Shortcut+Shift+M", Place.PAGE, Needs.of(KEYS_SHOWN, LOADED_EDITOR))
             .asToggle();
+    public static final AppCommand COMMENT_LINES = new AppCommand(
+            "commentLines", "Shortcut+Slash", Place.PAGE, Needs.of(Need.DRAFT, Target.SELECTION, LOADED_EDITOR));
+    /** Its shortcut is that of {@link #DUPLICATE}, which the text takes while the user works in it. */
+    public static final AppCommand DUPLICATE_LINES =
+            new AppCommand("duplicateLines", Place.PAGE, Needs.of(Need.DRAFT, Target.SELECTION, LOADED_EDITOR));
+
+    public static final AppCommand DELETE_LINES = new AppCommand(
+            "deleteLines", "Shortcut+Shift+K", Place.PAGE, Needs.of(Need.DRAFT, Target.SELECTION, LOADED_EDITOR));
+    public static final AppCommand MOVE_LINES_UP =
+            new AppCommand("moveLinesUp", "Alt+Up", Place.PAGE, Needs.of(Need.DRAFT, Target.SELECTION, LOADED_EDITOR));
+    public static final AppCommand MOVE_LINES_DOWN = new AppCommand(
+            "moveLinesDown", "Alt+Down", Place.PAGE, Needs.of(Need.DRAFT, Target.SELECTION, LOADED_EDITOR));
+    public static final AppCommand COPY_SETTING_PATH =
+            new AppCommand("copySettingPath", Place.PAGE, Needs.of(LOADED_EDITOR));
+    public static final AppCommand FOLD =
+            new AppCommand("fold", "Shortcut+Shift+Open Bracket", Place.PAGE, Needs.of(LOADED_EDITOR));
+    public static final AppCommand UNFOLD =
+            new AppCommand("unfold", "Shortcut+Shift+Close Bracket", Place.PAGE, Needs.of(LOADED_EDITOR));
+    public static final AppCommand FOLD_ALL =
+            new AppCommand("foldAll", "Shift+Alt+Open Bracket", Place.PAGE, Needs.of(LOADED_EDITOR));
+    public static final AppCommand UNFOLD_ALL =
+            new AppCommand("unfoldAll", "Shift+Alt+Close Bracket", Place.PAGE, Needs.of(LOADED_EDITOR));
     public static final AppCommand FIT_COLUMNS = new AppCommand("fitColumns", Place.PAGE, Needs.NO_DIALOG);
     public static final AppCommand RESET_COLUMNS = new AppCommand("resetColumns", Place.PAGE, Needs.NO_DIALOG);
     public static final AppCommand REFRESH = new AppCommand("refresh", Icon.REFRESH, "F5", Place.PAGE, Needs.NO_DIALOG);

@@ -199,6 +199,9 @@ final class MenuModel {
                 List.of(
                         item(AppCommand.MAXIMIZE_VALUE),
                         item(AppCommand.WRAP),
+                        menu(
+                                "folding",
+                                items(AppCommand.FOLD, AppCommand.UNFOLD, AppCommand.FOLD_ALL, AppCommand.UNFOLD_ALL)),
                         menu("columns", items(AppCommand.FIT_COLUMNS, AppCommand.RESET_COLUMNS))),
                 List.of(
                         menu("zoom", items(AppCommand.ZOOM_IN, AppCommand.ZOOM_OUT, AppCommand.ZOOM_RESET)),
@@ -254,8 +257,14 @@ final class MenuModel {
     private Menu keyMenu() {
         Menu value = menu(
                 "value",
-                items(AppCommand.COMPARE),
+                items(AppCommand.COMPARE, AppCommand.COPY_SETTING_PATH),
                 items(AppCommand.FORMAT, AppCommand.MINIFY),
+                items(
+                        AppCommand.COMMENT_LINES,
+                        AppCommand.DUPLICATE_LINES,
+                        AppCommand.DELETE_LINES,
+                        AppCommand.MOVE_LINES_UP,
+                        AppCommand.MOVE_LINES_DOWN),
                 items(AppCommand.WRITE));
         Menu history = menu(
                 "past",

@@ -86,6 +86,9 @@ public final class Shortcuts {
             case "Ctrl+Page Up" -> "Shortcut+Alt+Left";
             // The default case would map Alt+Z to Command+Option+Z, which the Revert command already uses.
             case "Alt+Z" -> "Shortcut+Alt+L";
+            // These are the keys of VS Code. With an arrow key, Option types no character.
+            case "Alt+Up", "Alt+Down" -> keys;
+            case "Shortcut+Shift+Open Bracket", "Shortcut+Shift+Close Bracket" -> keys.replace("Shift", "Alt");
             default -> keys.contains("Alt+") && !keys.contains("Shortcut+") ? "Shortcut+" + keys : keys;
         };
     }

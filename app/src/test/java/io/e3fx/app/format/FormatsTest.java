@@ -267,6 +267,34 @@ class FormatsTest {
     }
 
     @Test
+    void coloursPlainTextOnlyAsAWhole() {
+        for (String text : List.of("http://svc-29:80", "retry 3 times, or true", "10.0.1.11", "a [1] - 'b'", "30s")) {
+            assertThat(parts(Format.YAML, "a: " + text + " # c")).containsExactly("NAME a", "SIGN :", "COMMENT # c");
+            assertThat(parts(Format.SETTINGS, "a=" + text)).containsExactly("NAME a", "SIGN =");
+        }
+        assertThat(parts(Format.YAML, "a: &x [svc-29, 1.5e3,\n  {b: true, c: 'd'}]\r\ne: f, 2"))
+                .containsExactly(
+                        "NAME a",
+                        "SIGN :",
+                        "SIGN [",
+                        "SIGN ,",
+                        "NUMBER 1.5e3",
+                        "SIGN ,",
+                        "SIGN {",
+                        "NAME b",
+                        "SIGN :",
+                        "WORD true",
+                        "SIGN ,",
+                        "NAME c",
+                        "SIGN :",
+                        "STRING 'd'",
+                        "SIGN }",
+                        "SIGN ]",
+                        "NAME e",
+                        "SIGN :");
+    }
+
+    @Test
     void warnsOfReplacementCharacter() {
         assertThat(ValueWarning.of(TreePath.of("/a"), Optional.empty(), Bytes.of(""), Bytes.of("plain")))
                 .isEmpty();

@@ -72,6 +72,7 @@ class DocumentedShortcutsTest {
                 .map(key -> switch (key) {
                     case "Shortcut" -> isMac ? "Cmd" : "Ctrl";
                     case "Alt" -> isMac ? "Option" : "Alt";
+                    case "Slash" -> "/";
                     case "Open Bracket" -> "[";
                     case "Close Bracket" -> "]";
                     default -> key;

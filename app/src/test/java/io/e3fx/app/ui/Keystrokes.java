@@ -31,6 +31,13 @@ public final class Keystrokes {
                 held.contains("Cmd"));
     }
 
+    /** The press of an action's shortcut on this system. */
+    public static KeyEvent pressed(TextAction action) {
+        var keys = (KeyCodeCombination) action.shortcut();
+        String modifiers = keys.getName().substring(0, keys.getName().lastIndexOf('+') + 1);
+        return pressed(modifiers.replace("Meta", "Cmd") + keys.getCode().name());
+    }
+
     /** The keys that a robot presses on this system for a Linux shortcut such as {@code Alt+1}. */
     public static KeyCode[] shortcut(String linuxKeys) {
         var combination = (KeyCodeCombination) Shortcuts.of(linuxKeys);

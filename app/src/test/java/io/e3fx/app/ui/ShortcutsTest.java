@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,7 +87,9 @@ class ShortcutsTest {
         return keys.getAlt() == DOWN
                 && switch (os) {
                     case LINUX -> false;
-                    case MAC -> keys.getShortcut() != DOWN;
+                    case MAC ->
+                        keys.getShortcut() != DOWN
+                                && !((KeyCodeCombination) keys).getCode().isArrowKey();
                     case WINDOWS -> keys.getShortcut() == DOWN || keys.getControl() == DOWN;
                 };
     }

@@ -287,8 +287,7 @@ public final class EditorView extends BorderPane implements AutoCloseable {
                 .filter(action -> isDisplayed(value) && (action == TextAction.UNDO || action == TextAction.REDO))
                 .ifPresent(action -> {
                     press.consume();
-                    value.focus();
-                    value.keys().perform(action);
+                    value.perform(action);
                 });
     }
 

@@ -106,7 +106,7 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
                 modified,
                 created,
                 ttl,
-                Nodes.spacer(),
+                parts.place(),
                 draft,
                 this.history,
                 details);

@@ -147,8 +147,8 @@ public final class EarlyTyping {
         if (!held.isEmpty()) {
             return true;
         }
-        // A first Enter repeats the submission, and a first Tab leads to Cancel.
-        if (action == TextAction.NEW_LINE || action == TextAction.INDENT) {
+        // A first Enter repeats the submission, and a first Tab leads to Cancel. A line command needs a cursor.
+        if (action == TextAction.NEW_LINE || action == TextAction.INDENT || action.isLineCommand()) {
             return false;
         }
         return startedInValue;

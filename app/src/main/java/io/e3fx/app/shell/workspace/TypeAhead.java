@@ -12,6 +12,7 @@ import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.TextAction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -116,8 +117,10 @@ final class TypeAhead {
 
     private boolean isForText(KeyEvent event) {
         if (event.getEventType().equals(KeyEvent.KEY_PRESSED)) {
-            boolean leavesEditor = event.getCode() == KeyCode.TAB && inputs.isEmpty();
-            return !leavesEditor && TextAction.of(event).isPresent();
+            Optional<TextAction> action = TextAction.of(event);
+            boolean needsCursor = event.getCode() == KeyCode.TAB
+                    || action.filter(TextAction::isLineCommand).isPresent();
+            return action.isPresent() && !(needsCursor && inputs.isEmpty());
         }
         return event.getEventType().equals(KeyEvent.KEY_TYPED) && Shortcuts.isText(event);
     }

@@ -3,15 +3,30 @@ package io.e3fx.app.shell.workspace;
 import io.e3fx.app.keys.editor.EditorView;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
+import io.e3fx.app.ui.ClipboardText;
+import io.e3fx.app.ui.TextAction;
 import io.e3fx.app.ui.value.Finder;
 import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.app.ui.value.ValuePane;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import javafx.beans.binding.BooleanExpression;
+import javafx.beans.value.ObservableValue;
 
 /** The commands on the displayed value. Confined to the FX thread. */
 final class ValueCommands {
+
+    private static final Map<AppCommand, TextAction> TEXT_ACTIONS = Map.of(
+            AppCommand.COMMENT_LINES, TextAction.COMMENT_LINES,
+            AppCommand.DUPLICATE_LINES, TextAction.DUPLICATE_LINES,
+            AppCommand.DELETE_LINES, TextAction.DELETE_LINES,
+            AppCommand.MOVE_LINES_UP, TextAction.MOVE_LINES_UP,
+            AppCommand.MOVE_LINES_DOWN, TextAction.MOVE_LINES_DOWN,
+            AppCommand.FOLD, TextAction.FOLD,
+            AppCommand.UNFOLD, TextAction.UNFOLD,
+            AppCommand.FOLD_ALL, TextAction.FOLD_ALL,
+            AppCommand.UNFOLD_ALL, TextAction.UNFOLD_ALL);
 
     private ValueCommands() {}
 
@@ -36,6 +51,17 @@ final class ValueCommands {
         for (AppCommand command : List.of(AppCommand.GO_TO_LINE, AppCommand.FORMAT, AppCommand.MINIFY)) {
             table.enableWhen(command, isShown.and(editor.showsValue()));
         }
+        TEXT_ACTIONS.forEach((command, action) -> {
+            table.on(command, valueAction(editor, value -> value.perform(action)))
+                    .enableWhen(command, isShown.and(editor.showsValue()));
+            if (action.kind() == TextAction.Kind.EDIT) {
+                // A shortcut that is pressed in the tree or in a field must not edit a line without a visible cursor.
+                table.enableWhen(command, editor.value().hasCursor());
+            }
+        });
+        ObservableValue<String> path = editor.value().settingPathProperty();
+        table.on(AppCommand.COPY_SETTING_PATH, () -> ClipboardText.copy(path.getValue()))
+                .enableWhen(AppCommand.COPY_SETTING_PATH, path.map(_ -> true).orElse(false));
         table.enableWhen(AppCommand.FORMAT, editor.value().formattableProperty())
                 .enableWhen(AppCommand.MINIFY, editor.value().formattableProperty());
     }

@@ -55,6 +55,16 @@ final class CursorMovement {
         return text.startsWith("\r", feed - 1) ? feed - 1 : feed;
     }
 
+    /** Returns the offset of a 0-based line and column, or the nearest one in the text. */
+    static int offsetOf(String text, int line, int column) {
+        int start = 0;
+        for (int skipped = 0, feed = text.indexOf('\n'); skipped < line && feed >= 0; skipped++) {
+            start = feed + 1;
+            feed = text.indexOf('\n', start);
+        }
+        return start + Math.clamp(column, 0, Math.max(0, lineEnd(text, start) - start));
+    }
+
     /** Returns the end of the current or next word. */
     static int nextWord(String text, int offset) {
         int at = offset;

@@ -44,11 +44,11 @@ record Indentation(String unit) {
 
     /** The indentation for the line that Enter starts at this offset. */
     static String before(String text, int offset, boolean allowsTabs) {
-        int start = CursorMovement.lineStart(text, offset);
+        int start = Math.min(offset, CursorMovement.lineStart(text, offset));
         return text.substring(start, blanksEnd(text, start, offset, allowsTabs));
     }
 
-    private static int blanksEnd(String text, int from, int limit, boolean withTabs) {
+    static int blanksEnd(String text, int from, int limit, boolean withTabs) {
         int at = from;
         while (at < limit && (text.charAt(at) == ' ' || (withTabs && text.charAt(at) == '\t'))) {
             at++;

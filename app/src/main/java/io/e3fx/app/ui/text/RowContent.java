@@ -59,10 +59,11 @@ record RowContent(String number, int offset, int column, List<Run> runs) {
     /** Returns where the spaces at the end of a one-line text start, or the length of any other text. */
     private static int trailingSpaceStart(Rows rows) {
         String text = rows.text();
-        int lastRow = rows.count() - (text.endsWith("\n") ? 2 : 1);
-        if (rows.line(lastRow) > 0) {
+        int emptyLastLines = text.endsWith("\n") ? 1 : 0;
+        if (rows.lineCount() - emptyLastLines > 1) {
             return text.length();
         }
+        int lastRow = rows.count() - 1 - emptyLastLines;
         int start = rows.end(lastRow);
         while (start > 0 && VisibleCharacters.isSpace(text.charAt(start - 1))) {
             start--;

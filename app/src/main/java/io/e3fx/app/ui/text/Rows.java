@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /**
  * The row offsets of a text wrapped to a given number of columns. Wrapping does not modify the text. A line ends with
- * LF or CRLF; a lone CR is an ordinary character. Immutable.
+ * LF or CRLF; a lone CR is an ordinary character. Folded lines have no rows. Immutable.
  */
 public final class Rows {
 
@@ -21,23 +21,33 @@ public final class Rows {
     private final int[] lines;
     private final int count;
     private final int widest;
+    private final Folds folds;
+    private final int lineCount;
 
-    private Rows(String text, int columns, int[] starts, int[] lines, int count, int widest) {
-        this.text = text;
-        this.columns = columns;
-        this.starts = starts;
-        this.lines = lines;
-        this.count = count;
-        this.widest = widest;
+    private Rows(Scan scan, int lineCount) {
+        text = scan.text;
+        columns = scan.columns;
+        starts = scan.starts;
+        lines = scan.lines;
+        count = scan.count;
+        widest = scan.widest;
+        folds = scan.folds;
+        this.lineCount = lineCount;
     }
 
     public static Rows of(String text, int columns) {
-        return new Scan(text, Math.clamp(columns, 2, MAX_COLUMNS)).rows();
+        return of(text, columns, Folds.NONE);
     }
 
-    /** Whether these rows were computed for the given text and width. */
-    boolean matches(String otherText, int otherColumns) {
-        return text.equals(otherText) && columns == Math.clamp(otherColumns, 2, MAX_COLUMNS);
+    static Rows of(String text, int columns, Folds folds) {
+        return new Scan(text, Math.clamp(columns, 2, MAX_COLUMNS), folds).rows();
+    }
+
+    /** Whether these rows were computed for the given text, width and folds. */
+    boolean matches(String otherText, int otherColumns, Folds otherFolds) {
+        return text.equals(otherText)
+                && columns == Math.clamp(otherColumns, 2, MAX_COLUMNS)
+                && folds.equals(otherFolds);
     }
 
     String text() {
@@ -50,7 +60,7 @@ public final class Rows {
     }
 
     int lineCount() {
-        return lines[count - 1] + 1;
+        return lineCount;
     }
 
     /** The width of the widest row, in columns. */
@@ -65,6 +75,9 @@ public final class Rows {
 
     /** The offset after the row's last character, excluding the line terminator. */
     public int end(int row) {
+        if (hidesLinesAfter(row)) {
+            return Math.max(starts[row], CursorMovement.lineEnd(text, starts[row]));
+        }
         if (row + 1 == count) {
             return text.length();
         }
@@ -91,42 +104,41 @@ public final class Rows {
         return row + 1 < count && lines[row + 1] == lines[row];
     }
 
-    /** Returns the row that contains the offset. An offset at a wrap point belongs to the later row. */
+    /** Whether this is the last row of a folded line. */
+    boolean hidesLinesAfter(int row) {
+        return (row + 1 < count ? lines[row + 1] : lineCount) > lines[row] + 1;
+    }
+
+    boolean isLineFolded(int row) {
+        int last = row;
+        while (continues(last)) {
+            last++;
+        }
+        return hidesLinesAfter(last);
+    }
+
+    /** Returns the row that contains or hides the offset. An offset at a wrap point belongs to the later row. */
     int rowAt(int offset) {
         int found = Arrays.binarySearch(starts, 0, count, offset);
         return found >= 0 ? found : -found - 2;
-    }
-
-    /** Returns the first row of the given line. A line number beyond the end of the text means the last line. */
-    int rowOfLine(int line) {
-        int low = 0;
-        int high = count - 1;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (lines[middle] < line) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        while (low > 0 && !beginsLine(low)) {
-            low--;
-        }
-        return low;
     }
 
     /** Computes the rows in a single pass over the text. */
     private static final class Scan {
         private final String text;
         private final int columns;
+        private final Folds folds;
         private final boolean isAscii;
         private int[] starts;
         private int[] lines;
         private int count;
         private int widest;
         private int nextTab;
+        private int nextFold;
+        private int hiddenUntil = -1;
 
-        Scan(String text, int columns) {
+        Scan(String text, int columns, Folds folds) {
+            this.folds = folds;
             this.text = text;
             this.columns = columns;
             int guess = 16 + text.length() / 32;
@@ -140,14 +152,22 @@ public final class Rows {
             int line = 0;
             int from = 0;
             for (int feed = text.indexOf('\n'); feed >= 0; feed = text.indexOf('\n', from)) {
-                add(from, line);
-                wrapLine(from, feed, line);
+                addLine(from, feed, line);
                 from = feed + 1;
                 line++;
             }
-            add(from, line);
-            wrapLine(from, text.length(), line);
-            return new Rows(text, columns, starts, lines, count, widest);
+            addLine(from, text.length(), line);
+            return new Rows(this, line + 1);
+        }
+
+        private void addLine(int from, int to, int line) {
+            while (nextFold < folds.count() && folds.from(nextFold) < from) {
+                hiddenUntil = Math.max(hiddenUntil, folds.to(nextFold++));
+            }
+            if (from > hiddenUntil) {
+                add(from, line);
+                wrapLine(from, to, line);
+            }
         }
 
         /**

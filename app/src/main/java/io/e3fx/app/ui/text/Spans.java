@@ -95,6 +95,18 @@ public final class Spans {
         return all.build();
     }
 
+    /** Like {@link #after}, but a span that overlaps the edit grows or shrinks with it. */
+    Spans stretchedBy(Edit edit) {
+        int end = edit.at() + edit.removed().length();
+        int shift = edit.inserted().length() - edit.removed().length();
+        Builder moved = new Builder(count);
+        for (int number = 0; number < count; number++) {
+            int start = from[number] >= end ? from[number] + shift : Math.min(from[number], edit.at());
+            moved.add(start, to[number] > end ? to[number] + shift : Math.min(to[number], edit.at()), kinds[number]);
+        }
+        return moved.build();
+    }
+
     /** Collects spans in ascending order. */
     public static final class Builder {
         private int[] from;

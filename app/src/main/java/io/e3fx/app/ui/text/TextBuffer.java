@@ -11,7 +11,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
 /**
- * An editable text with its selection and undo history. The text is never normalized, so an edit leaves all other
+ * An editable text with its selection, folds and undo history. The text is never normalized, so an edit leaves all other
  * characters and line endings unchanged. Confined to the FX thread.
  */
 public final class TextBuffer {
@@ -177,19 +177,22 @@ public final class TextBuffer {
 
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State("", 0, 0));
     private final List<Consumer<Edit>> listeners = new ArrayList<>();
+    private final ReadOnlyObjectWrapper<Folds> folds = new ReadOnlyObjectWrapper<>(Folds.NONE);
     private UndoHistory history = new UndoHistory();
     private double scrollTop;
 
     /** Whether the view is to go to {@link #scrollTop}, instead of to the cursor. */
     private boolean isScrollRestored;
 
-    /** A text with its selection, its scroll position and its undo history, while another text is shown. */
+    /** A text with its selection, its folds, its scroll position and its undo history, while another text is shown. */
     public static final class Place {
         private final State state;
+        private final Folds folds;
         private final double scrollTop;
         private final UndoHistory history;
 
-        private Place(State state, double scrollTop, UndoHistory history) {
+        private Place(State state, Folds folds, double scrollTop, UndoHistory history) {
+            this.folds = folds;
             this.state = state;
             this.scrollTop = scrollTop;
             this.history = history;
@@ -201,7 +204,7 @@ public final class TextBuffer {
 
         /** Returns this place with an undo history of its own. */
         public Place copy() {
-            return new Place(state, scrollTop, history.copy());
+            return new Place(state, folds, scrollTop, history.copy());
         }
 
         /** The number of characters that this holds in memory. */
@@ -228,12 +231,12 @@ public final class TextBuffer {
     public void show(String text) {
         history = new UndoHistory();
         isScrollRestored = false;
-        state.set(new State(text, 0, 0));
+        set(new State(text, 0, 0), Folds.NONE);
     }
 
     /** Returns the current place. It shares the undo history, so the buffer must load a text before its next edit. */
     public Place place() {
-        return new Place(state.get(), scrollTop, history);
+        return new Place(state.get(), folds(), scrollTop, history);
     }
 
     /** Loads a text at an earlier place. If the text has changed since, the selection follows it and undo starts over. */
@@ -243,7 +246,11 @@ public final class TextBuffer {
         history.closeChange();
         scrollTop = place.scrollTop;
         isScrollRestored = true;
-        state.set(isSame ? place.state : place.state.following(text));
+        if (isSame) {
+            set(place.state, place.folds);
+        } else {
+            set(place.state.following(text), place.folds.after(Edit.between(place.text(), text), place.text()));
+        }
     }
 
     /** Returns the scroll position that the view must restore, once. */
@@ -257,12 +264,34 @@ public final class TextBuffer {
         scrollTop = top;
     }
 
-    /** Selects the range between the two offsets, with the cursor at {@code caret}. */
+    /** Selects the range between the two offsets, with the cursor at {@code caret}. Folds that hide them open. */
     public void select(int anchor, int caret) {
         isScrollRestored = false;
         history.closeChange();
         int length = text().length();
-        state.set(new State(text(), Math.clamp(anchor, 0, length), Math.clamp(caret, 0, length)));
+        set(new State(text(), Math.clamp(anchor, 0, length), Math.clamp(caret, 0, length)), folds());
+    }
+
+    private void set(State next, Folds nextFolds) {
+        folds.set(nextFolds.showing(next));
+        state.set(next);
+    }
+
+    ReadOnlyObjectProperty<Folds> foldsProperty() {
+        return folds.getReadOnlyProperty();
+    }
+
+    Folds folds() {
+        return folds.get();
+    }
+
+    /** Replaces the folds. If they hide an end of the selection, only the cursor remains, outside them. */
+    void fold(Folds next) {
+        folds.set(next);
+        if (next.showing(state.get()).count() < next.count()) {
+            int caret = next.visibleBefore(state.get().caret());
+            select(caret, caret);
+        }
     }
 
     /** Replaces a range as one undoable edit. */
@@ -282,6 +311,16 @@ public final class TextBuffer {
     void type(String typed) {
         State now = state.get();
         replace(now.from(), now.to(), typed, UndoHistory.Kind.TYPED);
+    }
+
+    /** Applies what a key has typed, together with its indentation. */
+    void type(Change change) {
+        apply(change, UndoHistory.Kind.TYPED);
+    }
+
+    /** Applies a command's change as one undoable edit. */
+    void change(Change change) {
+        apply(change, UndoHistory.Kind.OTHER);
     }
 
     /** Deletes the selection or, if there is none, the text between the cursor and the offset. */
@@ -326,22 +365,28 @@ public final class TextBuffer {
     }
 
     private void replace(int from, int to, String replacement, UndoHistory.Kind kind) {
-        Edit edit = new Edit(from, text().substring(from, to), replacement);
-        if (edit.size() > 0) {
-            history.add(edit, kind);
-            apply(edit);
+        apply(Change.of(text(), from, to, replacement, from + replacement.length()), kind);
+    }
+
+    private void apply(Change change, UndoHistory.Kind kind) {
+        if (change.edit().size() > 0) {
+            history.add(change.edit(), kind);
+            apply(change);
         }
     }
 
     private void apply(Optional<Edit> edit) {
-        edit.ifPresent(this::apply);
+        edit.ifPresent(step -> {
+            int caret = step.at() + step.inserted().length();
+            apply(new Change(step, caret, caret));
+        });
     }
 
-    private void apply(Edit edit) {
+    private void apply(Change change) {
         isScrollRestored = false;
+        Edit edit = change.edit();
         String text = edit.applyTo(text());
-        int caret = edit.at() + edit.inserted().length();
         List.copyOf(listeners).forEach(listener -> listener.accept(edit));
-        state.set(new State(text, caret, caret));
+        set(new State(text, change.anchor(), change.caret()), folds().after(edit, text()));
     }
 }

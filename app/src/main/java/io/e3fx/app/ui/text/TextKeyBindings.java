@@ -4,6 +4,7 @@ import io.e3fx.app.ui.ClipboardText;
 import io.e3fx.app.ui.Shortcuts;
 import io.e3fx.app.ui.TextAction;
 import io.e3fx.keyspace.syntax.Format;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.scene.TraversalDirection;
@@ -24,13 +25,20 @@ public final class TextKeyBindings {
 
     private final TextView view;
     private final TextBuffer buffer;
+    private final TextEdits edits;
+    private final Folding folding;
 
     private Supplier<Format> format;
+    private Supplier<List<CommentSign>> commentSigns;
+    private Runnable explainNoComments = () -> {};
     private Runnable loadText = () -> {};
     private boolean isFormField;
 
     /** The latest key or click since the view became the focus owner. */
     private LastInput lastInput = LastInput.NONE;
+
+    /** Whether the user has clicked, moved or typed in this text since the view became the focus owner. */
+    private boolean isInUse;
 
     /**
      * The column that the cursor tries to keep while it moves up or down across shorter lines; -1 if no such movement
@@ -41,17 +49,41 @@ public final class TextKeyBindings {
     TextKeyBindings(TextView view, TextBuffer buffer) {
         this.view = view;
         this.buffer = buffer;
+        edits = new TextEdits(buffer);
+        folding = new Folding(buffer);
         format = () -> Format.guess(buffer.text());
+        commentSigns = () -> CommentSign.of(format.get(), "", buffer.text(), "");
         view.addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
         view.addEventHandler(KeyEvent.KEY_TYPED, this::typed);
-        view.focusedProperty().subscribe((_, _) -> lastInput = view.isFocusOwner() ? lastInput : LastInput.NONE);
-        view.addEventHandler(MouseEvent.MOUSE_PRESSED, _ -> lastInput = LastInput.OTHER);
+        view.focusedProperty().subscribe((_, _) -> {
+            if (!view.isFocusOwner()) {
+                lastInput = LastInput.NONE;
+                isInUse = false;
+            }
+        });
+        view.addEventHandler(MouseEvent.MOUSE_PRESSED, _ -> used());
         InputMethods.enable(view, view::caretOnScreen, this::composed);
     }
 
-    /** Replaces the guess of the text's format, which decides whether it may be indented with tabs. */
+    /** Replaces the guess of the text's format, which decides how it is indented. */
     public void setFormat(Supplier<Format> format) {
         this.format = format;
+    }
+
+    /** Replaces the guess of the text's comment signs. {@code explainNone} runs instead of commenting if there is none. */
+    public void setComments(Supplier<List<CommentSign>> signs, Runnable explainNone) {
+        commentSigns = signs;
+        explainNoComments = explainNone;
+    }
+
+    /** Sets whether the user has put the cursor where it is. Until then, the window gets the key that duplicates. */
+    public void setInUse(boolean isInUse) {
+        this.isInUse = isInUse;
+    }
+
+    private void used() {
+        lastInput = LastInput.OTHER;
+        isInUse = true;
     }
 
     /** Sets what completes a text that is still being prepared, so that no action applies to its placeholder. */
@@ -74,7 +106,7 @@ public final class TextKeyBindings {
             // Its context menu may still be open.
             return;
         }
-        lastInput = LastInput.OTHER;
+        used();
         loadText.run();
         switch (action.kind()) {
             case MOVE -> move(action, extendsSelection);
@@ -91,10 +123,17 @@ public final class TextKeyBindings {
             }
             lastInput = LastInput.ESCAPE;
         }
-        TextAction.of(press).filter(action -> !isTab(action) || takesTab()).ifPresent(action -> {
+        TextAction.of(press).filter(this::takes).ifPresent(action -> {
             press.consume();
             perform(action, press.isShiftDown());
         });
+    }
+
+    private boolean takes(TextAction action) {
+        if (action == TextAction.DUPLICATE_LINES) {
+            return isInUse || isFormField;
+        }
+        return !isTab(action) || takesTab();
     }
 
     private static boolean isTab(TextAction action) {
@@ -116,7 +155,7 @@ public final class TextKeyBindings {
     private void typed(KeyEvent typed) {
         if (Shortcuts.isText(typed)) {
             typed.consume();
-            enter(() -> buffer.type(typed.getCharacter()));
+            enter(() -> edits.type(typed.getCharacter(), format));
         }
     }
 
@@ -126,7 +165,7 @@ public final class TextKeyBindings {
                 change.getComposed().stream().map(InputMethodTextRun::getText).collect(Collectors.joining());
         view.compose(Composition.NONE);
         if (!committed.isEmpty()) {
-            enter(() -> replaceSelection(committed));
+            enter(() -> edits.replaceSelection(committed));
         }
         if (!uncommitted.isEmpty()) {
             enter(() -> view.compose(new Composition(uncommitted, change.getCaretPosition())));
@@ -134,7 +173,7 @@ public final class TextKeyBindings {
     }
 
     private void enter(Runnable input) {
-        lastInput = LastInput.OTHER;
+        used();
         goalColumn = -1;
         if (view.requestEditing()) {
             input.run();
@@ -147,8 +186,10 @@ public final class TextKeyBindings {
         goalColumn = -1;
         boolean leavesSelection = hasSelection() && !extendsSelection;
         int target = switch (action) {
-            case LEFT -> leavesSelection ? now.from() : target(action);
-            case RIGHT -> leavesSelection ? now.to() : target(action);
+            case LEFT -> leavesSelection ? now.from() : buffer.folds().visibleBefore(target(action));
+            case RIGHT -> leavesSelection ? now.to() : buffer.folds().visibleAfter(now.text(), target(action));
+            case PREVIOUS_WORD -> buffer.folds().visibleBefore(target(action));
+            case NEXT_WORD -> buffer.folds().visibleAfter(now.text(), target(action));
             case UP -> vertically(-1, column);
             case DOWN -> vertically(1, column);
             case PAGE_UP -> vertically(-view.pageRows(), column);
@@ -184,7 +225,7 @@ public final class TextKeyBindings {
         int row = rows.rowAt(offset);
         goalColumn = previousGoalColumn >= 0 ? previousGoalColumn : Columns.between(text, rows.start(row), offset);
         int next = Math.clamp(row + rowCount, 0, rows.count() - 1);
-        return next == row ? (rowCount < 0 ? 0 : text.length()) : offset(rows, next, goalColumn);
+        return next == row ? (rowCount < 0 ? 0 : Math.max(offset, rows.end(row))) : offset(rows, next, goalColumn);
     }
 
     /**
@@ -214,15 +255,35 @@ public final class TextKeyBindings {
             case SCROLL_DOWN -> view.scrollRows(1);
             case SELECT_ALL -> buffer.select(0, buffer.text().length());
             case COPY -> copy();
+            case FOLD -> fold(folding::fold);
+            case UNFOLD -> fold(folding::unfold);
+            case FOLD_ALL -> fold(folding::foldAll);
+            case UNFOLD_ALL -> fold(folding::unfoldAll);
             case NEXT_CONTROL -> view.requestFocusTraversal(TraversalDirection.NEXT);
             case PREVIOUS_CONTROL -> view.requestFocusTraversal(TraversalDirection.PREVIOUS);
             default -> throw new IllegalArgumentException(action.name());
         }
     }
 
+    private void fold(Runnable command) {
+        command.run();
+        view.showCursor();
+    }
+
+    private void comment() {
+        List<CommentSign> signs = commentSigns.get();
+        if (signs.isEmpty()) {
+            explainNoComments.run();
+        } else if (view.requestEditing()) {
+            edits.toggleComment(signs);
+        }
+    }
+
     private void requestEdit(TextAction action) {
         goalColumn = -1;
-        if (isPossible(action) && view.requestEditing()) {
+        if (action == TextAction.COMMENT_LINES) {
+            comment();
+        } else if (isPossible(action) && view.requestEditing()) {
             edit(action);
         } else if (isTab(action)) {
             read(action == TextAction.INDENT ? TextAction.NEXT_CONTROL : TextAction.PREVIOUS_CONTROL);
@@ -246,49 +307,22 @@ public final class TextKeyBindings {
             case REDO -> buffer.redo();
             case CUT -> {
                 copy();
-                replaceSelection("");
+                edits.replaceSelection("");
             }
-            case PASTE -> paste();
-            case NEW_LINE ->
-                buffer.type(buffer.lineEnd() + Indentation.before(buffer.text(), state().from(), allowsTabs()));
-            case INDENT, OUTDENT -> indent(action == TextAction.INDENT);
-            default -> buffer.delete(target(action));
+            case PASTE -> edits.paste();
+            case NEW_LINE -> edits.newLine(format.get());
+            case INDENT, OUTDENT -> edits.indent(action == TextAction.INDENT, format.get());
+            case DUPLICATE_LINES -> edits.duplicateLines();
+            case DELETE_LINES -> edits.deleteLines();
+            case MOVE_LINES_UP, MOVE_LINES_DOWN -> edits.moveLines(action == TextAction.MOVE_LINES_DOWN);
+            default -> edits.delete(target(action));
         }
-    }
-
-    private void indent(boolean isDeeper) {
-        Indentation indentation = Indentation.of(buffer.text(), allowsTabs());
-        if (isDeeper && !hasSelection()) {
-            buffer.type(indentation.unit());
-            return;
-        }
-        TextBuffer.State shifted = indentation.shift(state(), isDeeper);
-        buffer.change(shifted.text());
-        buffer.select(shifted.anchor(), shifted.caret());
-    }
-
-    private boolean allowsTabs() {
-        return format.get() != Format.YAML;
     }
 
     private void copy() {
         if (hasSelection()) {
             ClipboardText.copy(state().selectedText());
         }
-    }
-
-    /** Replaces the selection with the clipboard's text, converted to the buffer's line endings if any line of it stays. */
-    private void paste() {
-        String pasted = ClipboardText.read();
-        if (!pasted.isEmpty()) {
-            boolean replacesAll = state().to() - state().from() == buffer.text().length();
-            boolean hasLines = !replacesAll && buffer.text().contains("\n");
-            replaceSelection(hasLines ? pasted.replace("\r\n", "\n").replace("\n", buffer.lineEnd()) : pasted);
-        }
-    }
-
-    private void replaceSelection(String text) {
-        buffer.replace(state().from(), state().to(), text);
     }
 
     private boolean hasSelection() {

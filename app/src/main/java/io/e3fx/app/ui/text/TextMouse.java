@@ -4,6 +4,7 @@ import io.e3fx.app.ui.DragSelection;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.TextAction;
 import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.ContextMenuEvent;
@@ -25,6 +26,9 @@ final class TextMouse {
 
     private int clickCount;
 
+    /** False after a press on a fold, so that a slip of the pointer selects nothing. */
+    private boolean isSelecting;
+
     TextMouse(TextView view, TextBuffer buffer, TextNames names) {
         this.view = view;
         this.buffer = buffer;
@@ -43,7 +47,10 @@ final class TextMouse {
             if (offset < now.from() || offset > now.to()) {
                 buffer.select(offset, offset);
             }
+        } else if (view.isOnFold(press.getX(), press.getY()) && new Folding(buffer).toggle(offset)) {
+            isSelecting = false;
         } else {
+            isSelecting = true;
             clickCount = press.getClickCount();
             pressedUnit =
                     clickCount <= 1 && press.isShiftDown() ? new Unit(now.anchor(), now.anchor()) : unitAt(offset);
@@ -61,7 +68,8 @@ final class TextMouse {
             return new Unit(CursorMovement.wordStart(text, offset), CursorMovement.wordEnd(text, offset));
         }
         int feed = text.indexOf('\n', offset);
-        return new Unit(text.lastIndexOf('\n', offset - 1) + 1, feed < 0 ? text.length() : feed + 1);
+        int end = feed < 0 ? text.length() : buffer.folds().visibleAfter(text, feed + 1);
+        return new Unit(text.lastIndexOf('\n', offset - 1) + 1, end);
     }
 
     private void extendTo(int offset) {
@@ -77,6 +85,9 @@ final class TextMouse {
     }
 
     private void dragged(MouseEvent drag) {
+        if (!isSelecting) {
+            return;
+        }
         if (drag.getY() < 0) {
             view.scrollRows(-1);
         } else if (drag.getY() > view.getHeight()) {
@@ -89,20 +100,40 @@ final class TextMouse {
 
     private void menu(ContextMenuEvent request) {
         new ContextMenu(
-                        item(names.undo(), TextAction.UNDO),
-                        item(names.redo(), TextAction.REDO),
+                        item("text.undo", TextAction.UNDO),
+                        item("text.redo", TextAction.REDO),
                         new SeparatorMenuItem(),
-                        item(names.cut(), TextAction.CUT),
-                        item(names.copy(), TextAction.COPY),
-                        item(names.paste(), TextAction.PASTE),
+                        item("text.cut", TextAction.CUT),
+                        item("text.copy", TextAction.COPY),
+                        item("text.paste", TextAction.PASTE),
                         new SeparatorMenuItem(),
-                        item(names.selectAll(), TextAction.SELECT_ALL))
+                        item("text.selectAll", TextAction.SELECT_ALL),
+                        new SeparatorMenuItem(),
+                        submenu(
+                                "menu.lines",
+                                item("menu.commentLines", TextAction.COMMENT_LINES),
+                                item("menu.duplicateLines", TextAction.DUPLICATE_LINES),
+                                item("menu.deleteLines", TextAction.DELETE_LINES),
+                                item("menu.moveLinesUp", TextAction.MOVE_LINES_UP),
+                                item("menu.moveLinesDown", TextAction.MOVE_LINES_DOWN)),
+                        submenu(
+                                "menu.folding",
+                                item("menu.fold", TextAction.FOLD),
+                                item("menu.unfold", TextAction.UNFOLD),
+                                item("menu.foldAll", TextAction.FOLD_ALL),
+                                item("menu.unfoldAll", TextAction.UNFOLD_ALL)))
                 .show(view.getScene().getWindow(), request.getScreenX(), request.getScreenY());
         request.consume();
     }
 
-    private MenuItem item(String text, TextAction action) {
-        MenuItem item = Nodes.menuItem(text, () -> view.keys().perform(action));
+    private Menu submenu(String textKey, MenuItem... items) {
+        return new Menu(names.texts().apply(textKey), null, items);
+    }
+
+    private MenuItem item(String textKey, TextAction action) {
+        MenuItem item =
+                Nodes.menuItem(names.texts().apply(textKey), () -> view.keys().perform(action));
+        item.setAccelerator(action.shortcut());
         boolean isAllowed = action.kind() != TextAction.Kind.EDIT || view.mayBecomeEditable();
         item.setDisable(!isAllowed || !view.keys().isPossible(action));
         return item;

@@ -6,24 +6,11 @@ import java.util.function.UnaryOperator;
  * The localized labels of a text view. Immutable.
  *
  * @param name the accessible name
+ * @param texts returns the text for a key of the app's bundle
  */
-public record TextNames(
-        String name, String cut, String copy, String paste, String selectAll, String undo, String redo) {
+public record TextNames(String name, UnaryOperator<String> texts) {
 
-    /**
-     * Looks up the labels in the app's bundle.
-     *
-     * @param name the accessible name
-     * @param texts returns the text for a bundle key
-     */
     public static TextNames of(String name, UnaryOperator<String> texts) {
-        return new TextNames(
-                name,
-                texts.apply("text.cut"),
-                texts.apply("text.copy"),
-                texts.apply("text.paste"),
-                texts.apply("text.selectAll"),
-                texts.apply("text.undo"),
-                texts.apply("text.redo"));
+        return new TextNames(name, texts);
     }
 }

@@ -19,6 +19,9 @@ final class TextPage extends Pane {
     /** The padding on each side of the line numbers. */
     static final double PAD = 6;
 
+    /** The room for a fold's arrow, after the line numbers. */
+    static final double ARROW_WIDTH = 12;
+
     private static final double CARET_WIDTH = 1.6;
 
     /**
@@ -57,6 +60,8 @@ final class TextPage extends Pane {
     private final Map<Optional<String>, Text> samples = new HashMap<>();
     private final CursorBlink blink = new CursorBlink(caret);
     private final NextFrame colouring;
+    private final MarkLayer markLayer = new MarkLayer(this::row);
+    private Marks marks = Marks.NONE;
     private Spans colours = Spans.none();
     private Spans found = Spans.none();
     private int currentFound = -1;
@@ -78,11 +83,17 @@ final class TextPage extends Pane {
         setManaged(false);
         setClip(clip);
         setMouseTransparent(true);
-        getChildren().addAll(caretLine, caret);
+        getChildren().add(caretLine);
+        getChildren().addAll(markLayer.nodes());
+        getChildren().add(caret);
     }
 
     void colour(Spans parts) {
         colours = parts;
+    }
+
+    void mark(Marks next) {
+        marks = next;
     }
 
     void highlightMatches(Spans parts, int current) {
@@ -90,9 +101,10 @@ final class TextPage extends Pane {
         currentFound = current;
     }
 
-    /** Moves the syntax colours and search highlights so that they match the edited text. */
+    /** Moves the syntax colours, marks and search highlights so that they match the edited text. */
     void follow(Edit edit) {
         colours = colours.after(edit);
+        marks = marks.after(edit);
         found = found.after(edit);
         currentFound = -1;
     }
@@ -133,7 +145,7 @@ final class TextPage extends Pane {
         }
         int firstColumn = (int) (viewport.scrollX() / metrics.charWidth());
         int columnCount = (int) (viewport.textWidth() / metrics.charWidth()) + 2;
-        double numbersEnd = viewport.gutterWidth() - PAD;
+        double numbersEnd = viewport.gutterWidth() - ARROW_WIDTH - PAD;
         double textX = textX(viewport.gutterWidth()) - viewport.scrollX();
         int work = 0;
         for (int row = viewport.scroll().firstRow(); row <= viewport.scroll().lastRow(); row++) {
@@ -157,6 +169,11 @@ final class TextPage extends Pane {
             }
             markSelection(view, viewport, row, state);
         }
+        boolean hasCursor = focus != Focus.AWAY && state.from() == state.to();
+        markLayer.show(
+                viewport,
+                uncommitted.map(marks::after).orElse(marks),
+                hasCursor ? Brackets.at(state.text(), shownColours, state.caret()) : List.of());
         placeCaret(viewport, state, focus);
     }
 
@@ -165,7 +182,7 @@ final class TextPage extends Pane {
         while (pool.size() < needed) {
             RowView view = new RowView(this::sample);
             pool.add(view);
-            getChildren().add(pool.size(), view);
+            getChildren().add(getChildren().indexOf(caret), view);
         }
     }
 

@@ -19,7 +19,7 @@ import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A virtualized editor for text of any size: only the visible rows are nodes. Supports wrapping, line numbers,
+ * A virtualized editor for text of any size: only the visible rows are nodes. Supports wrapping, folding, line numbers,
  * selection and search highlights, and keyboard, mouse and input method events. Confined to the FX thread.
  */
 public final class TextView extends Region {
@@ -70,7 +70,9 @@ public final class TextView extends Region {
         vertical.setFocusTraversable(false);
         horizontal.setFocusTraversable(false);
         getChildren().addAll(probe, gutter, page, vertical, horizontal);
-        subscription = buffer.stateProperty().subscribe((_, _) -> changed());
+        subscription = buffer.stateProperty()
+                .subscribe((_, _) -> changed())
+                .and(buffer.foldsProperty().subscribe((_, _) -> requestLayout()));
         buffer.onEdit(page::follow);
         wraps.subscribe((_, _) -> requestLayout());
         editable.subscribe((_, _) -> requestLayout());
@@ -159,6 +161,12 @@ public final class TextView extends Region {
         requestLayout();
     }
 
+    /** Marks changed lines and a syntax error. The marks follow later edits. */
+    public void mark(Marks marks) {
+        page.mark(marks);
+        requestLayout();
+    }
+
     /**
      * Highlights search matches.
      *
@@ -171,13 +179,12 @@ public final class TextView extends Region {
 
     /** Moves the cursor to a 0-based line and column. */
     public void goTo(int line, int column) {
-        int row = currentRows().rowOfLine(line);
-        int end = rows.end(row);
-        for (int next = row; rows.continues(next); next++) {
-            end = rows.end(next + 1);
-        }
-        int offset = Math.min(end, rows.start(row) + Math.max(0, column));
+        goTo(CursorMovement.offsetOf(buffer.text(), line, column));
+    }
+
+    public void goTo(int offset) {
         buffer.select(offset, offset);
+        showCursor();
     }
 
     public int lineCount() {
@@ -191,10 +198,38 @@ public final class TextView extends Region {
     }
 
     Rows currentRows() {
-        if (!rows.text().equals(buffer.text())) {
-            rows = Rows.of(buffer.text(), columns());
-        }
+        updateRows(buffer.text(), buffer.folds());
         return rows;
+    }
+
+    /** If only the width or the folds have changed, the same text stays at the top. */
+    private void updateRows(String text, Folds folds) {
+        int columns = columns();
+        if (rows.matches(text, columns, folds)) {
+            return;
+        }
+        int offset = rows.start(Math.min(rows.count() - 1, scroll.firstRow()));
+        double within = scroll.top() % metrics.rowHeight();
+        boolean isSameText = rows.text().equals(text);
+        rows = Rows.of(text, columns, folds);
+        if (isSameText) {
+            double top = rows.rowAt(offset) * metrics.rowHeight() + within;
+            scroll = new Scroll(top, scroll.height(), metrics.rowHeight(), rows.count());
+        }
+    }
+
+    /** Whether a point is on a fold's arrow, or on the sign after a folded line. */
+    boolean isOnFold(double x, double y) {
+        layout();
+        int row = scroll.rowAt(y);
+        if (row < scroll.firstRow() || row > scroll.lastRow() || y > scroll.y(row) + metrics.rowHeight()) {
+            return false;
+        }
+        if (x < gutterWidth()) {
+            return x >= gutterWidth() - TextPage.ARROW_WIDTH - PAD && rows.beginsLine(row);
+        }
+        double afterText = (x - page.row(row).x(rows.end(row), metrics)) / metrics.charWidth();
+        return rows.hidesLinesAfter(row) && afterText >= 0.5 && afterText <= 3;
     }
 
     int pageRows() {
@@ -205,8 +240,8 @@ public final class TextView extends Region {
         scrollTo(scroll.top() + count * metrics.rowHeight());
     }
 
-    /** Returns the text offset nearest to a point. */
-    int offsetAt(double x, double y) {
+    /** Returns the text offset nearest to a point of this view. */
+    public int offsetAt(double x, double y) {
         layout();
         int row = scroll.rowAt(y);
         return row < scroll.firstRow() || row > scroll.lastRow()
@@ -254,22 +289,13 @@ public final class TextView extends Region {
         measure();
         double barWidth = Math.ceil(vertical.prefWidth(-1));
         double barHeight = Math.ceil(horizontal.prefHeight(-1));
-        int columns = columns();
         TextBuffer.State state = buffer.stateProperty().get();
         TextBuffer.State shown = composition.shownIn(state);
-        if (!rows.matches(shown.text(), columns)) {
-            int offset = rows.start(Math.min(rows.count() - 1, scroll.firstRow()));
-            double within = scroll.top() % metrics.rowHeight();
-            boolean isSameText = rows.text().equals(shown.text());
-            rows = Rows.of(shown.text(), columns);
-            if (isSameText) {
-                scroll = new Scroll(
-                        rows.rowAt(offset) * metrics.rowHeight() + within,
-                        scroll.height(),
-                        metrics.rowHeight(),
-                        rows.count());
-            }
-        }
+        Optional<Edit> uncommitted = composition.editOf(state);
+        Folds folds = buffer.folds();
+        updateRows(
+                shown.text(),
+                uncommitted.map(edit -> folds.after(edit, state.text())).orElse(folds));
         double textWidth = getWidth() - textX() - barWidth;
         double widest = (rows.widest() + 2) * metrics.charWidth();
         boolean isWide = !wraps.get() && widest > textWidth;
@@ -286,7 +312,7 @@ public final class TextView extends Region {
         page.clip(Math.max(0, getWidth() - barWidth), height);
         page.resizeRelocate(0, 0, getWidth(), height);
         gutter.resizeRelocate(0, 0, gutterWidth(), height);
-        page.show(viewport(textWidth), shown, composition.editOf(state), focusState());
+        page.show(viewport(textWidth), shown, uncommitted, focusState());
     }
 
     private TextPage.Viewport viewport(double textWidth) {
@@ -315,7 +341,7 @@ public final class TextView extends Region {
 
     private double gutterWidth() {
         int digits = Math.max(MIN_DIGITS, Integer.toString(rows.lineCount()).length());
-        return Math.ceil(digits * metrics.charWidth() + 2 * PAD);
+        return Math.ceil(digits * metrics.charWidth() + 2 * PAD + TextPage.ARROW_WIDTH);
     }
 
     private double textX() {
@@ -346,7 +372,7 @@ public final class TextView extends Region {
         shouldScrollToCaret = false;
         int row = rows.rowAt(offset);
         scroll = scroll.showing(row);
-        double x = Columns.between(rows.text(), rows.start(row), offset) * metrics.charWidth();
+        double x = Columns.between(rows.text(), rows.start(row), Math.min(offset, rows.end(row))) * metrics.charWidth();
         double margin = Math.min(textWidth / 4, metrics.charWidth() * 8);
         if (x < horizontal.getValue()) {
             horizontal.setValue(Math.max(0, x - margin));
@@ -355,10 +381,15 @@ public final class TextView extends Region {
         }
     }
 
-    private void changed() {
+    /** Scrolls to the cursor in the next frame. */
+    void showCursor() {
         shouldScrollToCaret = true;
-        access.changed();
         requestLayout();
+    }
+
+    private void changed() {
+        access.changed();
+        showCursor();
     }
 
     private void scrollTo(double top) {

@@ -21,10 +21,10 @@ final class UndoHistory {
         OTHER
     }
 
-    private record Change(Edit edit, Kind kind) {}
+    private record Step(Edit edit, Kind kind) {}
 
-    private final Deque<Change> done = new ArrayDeque<>();
-    private final Deque<Change> undone = new ArrayDeque<>();
+    private final Deque<Step> done = new ArrayDeque<>();
+    private final Deque<Step> undone = new ArrayDeque<>();
     private long characters;
     private boolean isClosed;
 
@@ -53,7 +53,7 @@ final class UndoHistory {
                 : joined(done.getLast().edit(), edit, kind);
         joined.ifPresent(_ -> characters -= done.removeLast().edit().size());
         Edit whole = joined.orElse(edit);
-        done.addLast(new Change(whole, kind));
+        done.addLast(new Step(whole, kind));
         characters += whole.size();
         isClosed = false;
         while (done.size() > MAX_CHANGES || (characters > MAX_CHARACTERS && done.size() > 1)) {
@@ -75,7 +75,7 @@ final class UndoHistory {
         if (done.isEmpty()) {
             return Optional.empty();
         }
-        Change last = done.removeLast();
+        Step last = done.removeLast();
         undone.addLast(last);
         return Optional.of(last.edit().inverse());
     }
@@ -86,7 +86,7 @@ final class UndoHistory {
         if (undone.isEmpty()) {
             return Optional.empty();
         }
-        Change last = undone.removeLast();
+        Step last = undone.removeLast();
         done.addLast(last);
         return Optional.of(last.edit());
     }

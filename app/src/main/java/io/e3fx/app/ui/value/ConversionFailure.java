@@ -24,6 +24,9 @@ sealed interface ConversionFailure {
     /** The value is no longer valid base64. */
     record InvalidBase64() implements ConversionFailure {}
 
+    /** The user tried to comment lines in a format that has no comments. */
+    record NoComments() implements ConversionFailure {}
+
     /** The user typed in a view that cannot be converted back to the value. */
     record ReadOnlyView() implements ConversionFailure {}
 }

@@ -15,6 +15,7 @@ import io.e3fx.icons.Icon;
 import io.e3fx.icons.IconView;
 import io.e3fx.keyspace.kubernetes.Decryption;
 import io.e3fx.keyspace.kubernetes.EncryptedValue;
+import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import io.e3fx.keyspace.syntax.JsonMistake;
 import io.e3fx.keyspace.syntax.Mistake;
@@ -163,6 +164,10 @@ final class ProblemBar extends HBox implements AutoCloseable {
                         texts.get(
                                 "value.rejected.charset", invalidText.charset().name()));
             case ConversionFailure.ReadOnlyView _ -> showMessage(Tone.WARNING, texts.get("value.rejected.view"));
+            case ConversionFailure.NoComments _ ->
+                showMessage(
+                        Tone.INFO,
+                        texts.get(now.format() == Format.JSON ? "value.noComments.json" : "value.noComments"));
             case ConversionFailure.Corrupt _ -> showMessage(Tone.WARNING, texts.get("value.rejected.corrupt"));
             case ConversionFailure.InvalidInput _ ->
                 showMessage(Tone.DANGER, texts.get("value.rejected.typed." + now.display()));

@@ -76,10 +76,10 @@ final class ValueMenus implements AutoCloseable {
         subscriptions.onChange(() -> show(model.stateProperty().get()), model.stateProperty(), model.contentProperty());
     }
 
-    ValuePane.Parts parts(Node size) {
+    ValuePane.Parts parts(Node size, Node place) {
         HBox view = new HBox();
         Nodes.addLazily(view, display, charset);
-        return new ValuePane.Parts(format, view, new StackPane(valid), size);
+        return new ValuePane.Parts(format, view, new StackPane(valid), size, place);
     }
 
     List<MenuButton> buttons() {

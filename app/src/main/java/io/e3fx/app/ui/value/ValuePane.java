@@ -3,6 +3,7 @@ package io.e3fx.app.ui.value;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.EncodedText;
+import io.e3fx.app.format.KeyFormat;
 import io.e3fx.app.format.LineEndings;
 import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.ui.Controls;
@@ -10,7 +11,9 @@ import io.e3fx.app.ui.Lazy;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.ShrinkingRow;
 import io.e3fx.app.ui.Subscriptions;
+import io.e3fx.app.ui.TextAction;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.text.CommentSign;
 import io.e3fx.app.ui.text.TextKeyBindings;
 import io.e3fx.app.ui.text.TextNames;
 import io.e3fx.app.ui.text.TextView;
@@ -29,6 +32,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Side;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ToggleButton;
@@ -48,6 +52,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     private final List<ButtonBase> toolbarButtons = new ArrayList<>();
     private final ObservableValue<LineEndings> lineEndings;
     private final Finder finder;
+    private final CursorPlace cursor;
     private final Lazy<GoToLineBar> goToBar;
     private final ProblemBar problems;
     private final Subscriptions subscriptions = new Subscriptions();
@@ -56,8 +61,9 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
      * The controls that say what the value is.
      *
      * @param view the display mode and, if it is not UTF-8, the charset
+     * @param place the cursor's line and setting, which takes the free width of its row
      */
-    public record Parts(Node format, Node view, Node validity, Node size) {}
+    public record Parts(Node format, Node view, Node validity, Node size, Node place) {}
 
     /** Creates an empty, read-only pane for a dialog. It has a toolbar, because a dialog has no menu bar. */
     public ValuePane(String accessibleName, ValueContext context) {
@@ -76,18 +82,23 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         view = new TextView(model.buffer(), Colours.PSEUDO_CLASSES, TextNames.of(accessibleName, texts::get));
         view.setId("value");
         view.keys().setFormat(() -> model.stateProperty().get().format());
-        finder = new Finder(context, model.buffer(), view::highlightMatches, view::requestFocus);
+        view.keys().setComments(this::commentSigns, () -> model.fail(new ConversionFailure.NoComments()));
+        finder = new Finder(context, model.buffer(), view::highlightMatches, this::returnToCursor);
         finder.setEditRequest(view::requestEditing);
         view.keys().setTextLoader(model::finishLoading);
+        cursor = new CursorPlace(
+                model.buffer(), () -> model.stateProperty().get().value().name(), context.background());
         goToBar = new Lazy<>(() -> {
-            GoToLineBar bar = new GoToLineBar(view, texts);
+            GoToLineBar bar = new GoToLineBar(view, cursor::outlined, context, this::returnToCursor);
             bars.getChildren().add(bar);
             bar.applyCss();
             return bar;
         });
         menus = new ValueMenus(model, texts, menuSide, view::requestFocus);
         SizeLabel size = new SizeLabel(model, texts);
-        parts = menus.parts(size);
+        PlaceLabel place = new PlaceLabel(texts, menuSide, this::goToLine);
+        followCursor(place);
+        parts = menus.parts(size, place);
         lineEndings = model.contentProperty()
                 .map(value -> value.kind() == ByteKind.TEXT ? LineEndings.of(value.text()) : LineEndings.NONE);
         problems = new ProblemBar(model, context, this::jump, view::requestFocus);
@@ -114,7 +125,18 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
             finder.setEditable(now.isEditable());
         }));
         subscriptions.add(model.coloursProperty().subscribe(view::colour));
+        subscriptions.add(model.marksProperty().subscribe(view::mark));
         view.addEventHandler(KeyEvent.KEY_PRESSED, finder::escape);
+    }
+
+    private void followCursor(PlaceLabel label) {
+        ObservableValue<Boolean> hasCursor = hasCursor();
+        subscriptions.add(cursor::close);
+        subscriptions.watch(hasCursor, cursor::setFollowing);
+        subscriptions.onChange(
+                () -> label.show(Optional.of(cursor.placeProperty().get()).filter(_ -> hasCursor.getValue())),
+                hasCursor,
+                cursor.placeProperty());
     }
 
     private Node toolbar(ValueContext context) {
@@ -144,7 +166,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
                 parts.view(),
                 parts.validity(),
                 parts.size(),
-                Nodes.spacer(),
+                parts.place(),
                 prettyPrint,
                 minify,
                 find,
@@ -256,6 +278,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     public void show(TreePath key, Bytes value, long modRevision) {
         if (!key.equals(model.key())) {
             view.cancelComposition();
+            view.keys().setInUse(false);
         }
         model.show(key, value, modRevision);
     }
@@ -295,6 +318,27 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
 
     public TextKeyBindings keys() {
         return view.keys();
+    }
+
+    /** Focuses the text, and performs the action as if its key had been pressed. */
+    public void perform(TextAction action) {
+        view.focus();
+        view.keys().perform(action);
+    }
+
+    /** Whether the text is its window's focus owner, also while a menu or another window is active. */
+    public ObservableValue<Boolean> hasCursor() {
+        return view.sceneProperty()
+                .flatMap(Scene::focusOwnerProperty)
+                .map(view::equals)
+                .orElse(false);
+    }
+
+    /** The path of the setting at the cursor; null if there is none, or the text has no cursor. */
+    public ObservableValue<String> settingPathProperty() {
+        return hasCursor()
+                .flatMap(isShown -> isShown ? cursor.placeProperty() : null)
+                .map(place -> place.path().orElse(null));
     }
 
     public Finder finder() {
@@ -338,6 +382,21 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
 
     private void jump(int line, int column) {
         view.goTo(line - 1, column - 1);
+        returnToCursor();
+    }
+
+    /** Focuses the text after the user has moved its cursor from a bar. */
+    private void returnToCursor() {
         view.requestFocus();
+        view.keys().setInUse(true);
+    }
+
+    private List<CommentSign> commentSigns() {
+        ValueState now = model.stateProperty().get();
+        if (now.display().encoding().isPresent()) {
+            return List.of();
+        }
+        String stored = KeyFormat.textOf(toUtf8(now.value().stored()));
+        return CommentSign.of(now.format(), now.value().name(), model.buffer().text(), stored);
     }
 }

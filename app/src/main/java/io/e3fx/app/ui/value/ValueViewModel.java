@@ -4,6 +4,7 @@ import io.e3fx.app.format.EncodedText;
 import io.e3fx.app.format.JsonEscapes;
 import io.e3fx.app.format.LineEndings;
 import io.e3fx.app.ui.Latest;
+import io.e3fx.app.ui.text.Marks;
 import io.e3fx.app.ui.text.Spans;
 import io.e3fx.app.ui.text.TextBuffer;
 import io.e3fx.app.ui.value.ValueState.Facts;
@@ -46,6 +47,7 @@ final class ValueViewModel implements AutoCloseable {
     private final ReadOnlyObjectWrapper<Bytes> value = new ReadOnlyObjectWrapper<>(Bytes.EMPTY);
     private final ReadOnlyBooleanWrapper invalidInput = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<Spans> colours = new ReadOnlyObjectWrapper<>(Spans.none());
+    private final ReadOnlyObjectWrapper<Marks> marks = new ReadOnlyObjectWrapper<>(Marks.NONE);
 
     private final Latest analysing;
     private final Latest converting;
@@ -166,6 +168,10 @@ final class ValueViewModel implements AutoCloseable {
 
     ReadOnlyObjectProperty<Spans> coloursProperty() {
         return colours.getReadOnlyProperty();
+    }
+
+    ReadOnlyObjectProperty<Marks> marksProperty() {
+        return marks.getReadOnlyProperty();
     }
 
     /** Shows or hides parts of a Kubernetes object. Secrets are masked again when another key is shown. */
@@ -445,19 +451,21 @@ final class ValueViewModel implements AutoCloseable {
         });
     }
 
-    private void fail(ConversionFailure failure) {
+    void fail(ConversionFailure failure) {
         handle(new ValueInput.Reported(Optional.of(failure)));
     }
 
     private void blank() {
         text.blank();
         colours.set(Spans.none());
+        marks.set(Marks.NONE);
     }
 
     private void showText(Display display, Charset charset, String shown, Spans parts) {
         handle(new ValueInput.Shown(display, charset));
         text.show(key(), display, shown, layout.isDraft(value.get()));
         colours.set(parts);
+        marks.set(Marks.NONE);
     }
 
     private void edited(String typed) {
@@ -510,6 +518,7 @@ final class ValueViewModel implements AutoCloseable {
         handle(new ValueInput.Analysed(facts, analysis.check()));
         if (now().display().isText()) {
             colours.set(analysis.colours());
+            marks.set(analysis.marks());
         }
     }
 }

@@ -100,11 +100,11 @@ class RowsTest {
 
     @Test
     void findsLineByNumber() {
-        Rows rows = Rows.of("a long first line\nb\nc", 5);
-        assertThat(rows.lineCount()).isEqualTo(3);
-        assertThat(rows.rowOfLine(0)).isZero();
-        assertThat(rows.start(rows.rowOfLine(1))).isEqualTo(18);
-        assertThat(rows.rowOfLine(9)).isEqualTo(rows.count() - 1);
+        String text = "a long first line\r\nb\nc";
+        assertThat(Rows.of(text, 5).lineCount()).isEqualTo(3);
+        assertThat(CursorMovement.offsetOf(text, 0, 99)).isEqualTo(17);
+        assertThat(CursorMovement.offsetOf(text, 1, 0)).isEqualTo(19);
+        assertThat(CursorMovement.offsetOf(text, 9, 0)).isEqualTo(21);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.Hand;
 import io.e3fx.app.ui.Keystrokes;
+import io.e3fx.app.ui.Texts;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -39,7 +40,7 @@ class TextViewTest {
 
     @Start
     void start(Stage stage) {
-        TextNames names = new TextNames("Value", "Cut", "Copy", "Paste", "All", "Undo", "Redo");
+        TextNames names = TextNames.of("Value", Texts.load()::get);
         view = new TextView(buffer, List.of("code-name"), names);
         view.editableProperty().set(true);
         stage.setScene(new Scene(view, 500, 300));
@@ -152,7 +153,7 @@ class TextViewTest {
         assertThat(menus()).isEqualTo(1);
         robot.moveBy(-50, -50).clickOn(MouseButton.PRIMARY);
         assertThat(menus()).isZero();
-        robot.rightClickOn(view).clickOn("All");
+        robot.rightClickOn(view).clickOn("Select all");
         assertThat(buffer.stateProperty().get().selectedText()).isEqualTo("abc");
     }
 

@@ -7,7 +7,7 @@ import java.util.Set;
 /** A single-pass scanner for syntax highlighting that accepts any input. Not thread-safe. */
 final class Tokens {
 
-    private static final Set<String> WORDS = Set.of("true", "false", "null");
+    static final Set<String> WORDS = Set.of("true", "false", "null");
 
     private final String text;
     private final List<Token> found = new ArrayList<>();
@@ -45,6 +45,11 @@ final class Tokens {
 
     boolean lookingAt(String part) {
         return text.startsWith(part, position);
+    }
+
+    /** Returns the text from the current position up to the offset. */
+    String upTo(int offset) {
+        return text.substring(position, offset);
     }
 
     void skip(int count) {

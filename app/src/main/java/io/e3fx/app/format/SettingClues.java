@@ -11,6 +11,9 @@ final class SettingClues {
     /** The start of a name or a value, as far as every syntax spells it alike. */
     private static final Pattern CLUE = Pattern.compile("[\\p{L}\\p{N}_.-]*+");
 
+    /** An escape that can stand for a letter, or join two lines into a word. */
+    private static final Pattern SPELLING_ESCAPE = Pattern.compile("\\\\[uUx\\r\\n]");
+
     private final List<String> nameClues;
     private final String valueClue;
 
@@ -34,7 +37,7 @@ final class SettingClues {
 
     /** Whether the text has the names in their order and then the value, or has escapes that could spell them. */
     boolean areIn(String original) {
-        if (original.contains("\\u")) {
+        if (original.indexOf('\\') >= 0 && SPELLING_ESCAPE.matcher(original).find()) {
             return true;
         }
         String text = original.toLowerCase(Locale.ROOT);
@@ -45,9 +48,75 @@ final class SettingClues {
                 return false;
             }
         }
-        if (valueClue.isEmpty()) {
-            return true;
+        for (int child = 1; child < nameClues.size(); child++) {
+            if (!mayBeBelow(text, nameClues.get(child - 1), nameClues.get(child))) {
+                return false;
+            }
         }
+        return valueClue.isEmpty() || mayHaveValue(text, at);
+    }
+
+    private static boolean mayBeBelow(String text, String parent, String child) {
+        for (int at = endOfWord(text, parent, 0); at >= 0; at = endOfWord(text, parent, at)) {
+            int next = endOfWord(text, child, at);
+            if (next < 0) {
+                return false;
+            }
+            if (!endsBlockBefore(text, at - parent.length(), at, next)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether the name opens an indented block of YAML that certainly ends before the offset. YAML is the slowest to parse. */
+    private static boolean endsBlockBefore(String text, int nameStart, int nameEnd, int offset) {
+        if (!text.startsWith(":\n", nameEnd) && !text.startsWith(":\r\n", nameEnd)) {
+            return false;
+        }
+        int indent = nameStart - text.lastIndexOf('\n', nameStart) - 1;
+        if (skip(text, nameStart - indent, " ") != nameStart) {
+            return false;
+        }
+        int line = text.indexOf('\n', nameEnd) + 1;
+        while (line > 0 && line < offset) {
+            int first = skip(text, line, " ");
+            if (first - line <= indent && isOfWord(text, first)) {
+                return true;
+            }
+            int next = text.indexOf('\n', line) + 1;
+            if (next > 0 && mayContinue(text, first, next)) {
+                return false;
+            }
+            line = next;
+        }
+        return false;
+    }
+
+    /** Whether the line may leave a bracket or a quote open, after which indentation means nothing. */
+    private static boolean mayContinue(String text, int from, int to) {
+        int depth = 0;
+        char quote = 0;
+        for (int at = from; at < to; at++) {
+            char c = text.charAt(at);
+            if (c == '\\' || (c == '#' && (depth > 0 || quote != 0))) {
+                return true;
+            }
+            if (quote != 0) {
+                quote = c == quote ? 0 : quote;
+            } else if (c == '"' || c == '\'') {
+                quote = c;
+            } else if (c == '[' || c == '{') {
+                depth++;
+            } else if (c == ']' || c == '}') {
+                depth--;
+            }
+        }
+        return depth != 0 || quote != 0;
+    }
+
+    private boolean mayHaveValue(String text, int firstNameEnd) {
+        int at = firstNameEnd;
         if (endOfWord(text, valueClue, at) < 0) {
             return false;
         }

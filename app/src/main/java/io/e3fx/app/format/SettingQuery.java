@@ -47,8 +47,9 @@ public final class SettingQuery {
     }
 
     private static String unquoted(String value) {
-        char first = value.charAt(0);
-        if (value.length() < 2 || (first != '"' && first != '\'') || value.charAt(value.length() - 1) != first) {
+        boolean isQuoted = value.length() > 1
+                && (value.startsWith("\"") ? value.endsWith("\"") : value.startsWith("'") && value.endsWith("'"));
+        if (!isQuoted) {
             return value;
         }
         return JsonSettings.parse("[" + value + "]")
@@ -87,7 +88,7 @@ public final class SettingQuery {
             return false;
         }
         String text = setting.text();
-        if (isWanted(text) || (setting.syntax().isFlat() && isWanted(text.strip()))) {
+        if (isWanted(text) || (setting.syntax().isFlat() && isWanted(unquoted(text.strip())))) {
             return true;
         }
         if (setting.syntax() != Syntax.INI && setting.syntax() != Syntax.LINES) {

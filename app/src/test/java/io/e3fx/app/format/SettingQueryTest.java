@@ -21,6 +21,10 @@ class SettingQueryTest {
             redis.host           | a.ini        | [redis]~host = a                           | redis.host
             spring.redis.host    | a.yaml       | spring:~  redis: {}~  mail:~    host: a    |
             redis.host           | a            | {"myredis":{"host":"a"}}                   |
+            redis.host           | a.yaml       | redis:~  a: 1~b:~  redis:~    host: a      | b.redis.host
+            redis.host           | a.yaml       | redis:~# note~- a: 1~~  host: a            | redis[0].host
+            redis.host           | a.yaml       | redis:~  a: "b~c"~  host: a                | redis.host
+            redis.host           | a.yaml       | redis:~  {a: b,~host: a}                   | redis.host
             redis.host           | a.yaml       | a: 1~---~redis:~  host: a                  | [1].redis.host
             nodes.host           | a            | {"nodes":[{"host":"a"},{"host":"b"}]}      | nodes[0].host nodes[1].host
             methods[1]           | a            | {"methods":["GET","PUT"]}                  | methods[1]
@@ -41,6 +45,8 @@ class SettingQueryTest {
             id = 7               | a            | {"\\u0069d":7}                             | id
             id = 7               | a            | [db]~id = "7" # the first                  | db.id
             id = 7               | a.properties | id = 7 # the first                         |
+            id = "7"             | a.properties | id="7"                                     | id
+            id = 78              | a.properties | id=7\\~  8                                 | id
             id = -7              | a            | {"id":-7}                                  | id
             id = ""              | a            | {"id":""}                                  | id
             methods = PUT        | a.yaml       | methods:~- GET~- PUT                       | methods[1]

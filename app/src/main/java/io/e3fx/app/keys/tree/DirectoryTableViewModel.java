@@ -214,7 +214,13 @@ public final class DirectoryTableViewModel implements AutoCloseable {
     /** See {@link Children#sharedPrefix}. */
     public int sharedPrefix(TreeEntry row) {
         Children all = listed();
-        return Children.sharedPrefix(all.indexOf(row.key()), all.size(), index -> name(all.get(index)));
+        int shared = Children.sharedPrefix(all.indexOf(row.key()), all.size(), index -> name(all.get(index)));
+        // URLs that differ in their address keep all of it.
+        String name = name(row);
+        int scheme = name.indexOf("://");
+        int address = scheme + "://".length();
+        boolean differsInAddress = scheme >= 0 && shared > address && name.lastIndexOf('/', shared - 1) < address;
+        return differsInAddress ? address : shared;
     }
 
     public Status status() {

@@ -103,6 +103,16 @@ class DirectoryTableViewModelTest {
     }
 
     @Test
+    void decodedUrlsAreNotShortenedInsideTheirAddress() {
+        cluster.put("/d/dubbo%3A%2F%2F10.0.0.1%2Fa", "");
+        cluster.put("/d/dubbo%3A%2F%2F10.0.0.2%2Fa", "");
+        open();
+
+        assertThat(table.name(table.rows().get(0))).isEqualTo("dubbo://10.0.0.1/a");
+        assertThat(table.sharedPrefix(table.rows().get(0))).isEqualTo("dubbo://".length());
+    }
+
+    @Test
     void eachDirectoryKeepsItsOwnOrder() {
         cluster.put("/d/a", "long");
         cluster.put("/d/b", "");

@@ -32,6 +32,8 @@ public final class ValueCases {
     public enum Outcome {
         WRITE,
         ASK,
+        /** A paste only shows an error. */
+        REJECTED,
         /** A paste selects keys that its program would not read. */
         WRONG_KEYS
     }
@@ -39,7 +41,7 @@ public final class ValueCases {
     /** The product's decision on a case. */
     @FunctionalInterface
     public interface Decision {
-        Outcome of(JsonObject input) throws Exception;
+        Outcome of(JsonObject input);
     }
 
     private static final String OTHER_FILE = System.getProperty("e3fx.cases", "");
@@ -67,7 +69,7 @@ public final class ValueCases {
         }
         List<Outcome> allowed = switch (verdict) {
             case "write" -> List.of(Outcome.WRITE);
-            case "ask" -> List.of(Outcome.ASK);
+            case "ask" -> List.of(Outcome.ASK, Outcome.REJECTED);
             case "either" -> List.of(Outcome.WRITE, Outcome.ASK);
             default -> throw new IllegalArgumentException(verdict);
         };

@@ -26,10 +26,15 @@ class PasteCasesTest {
         return ValueCases.of("paste", PasteCasesTest::paste);
     }
 
-    private static Outcome paste(JsonObject input) throws InvalidFileException {
+    private static Outcome paste(JsonObject input) {
         PasteReading paste = new PasteReading(input.text("text"), TreePath.of("/app"));
-        ImportSource source = paste.read(ImportReaderTest.reader('/'), ReadOptions.DEFAULT);
-        FileContents contents = KeyFiles.read(source, '/', ReadOptions.DEFAULT);
+        FileContents contents;
+        try {
+            ImportSource source = paste.read(ImportReaderTest.reader('/'), ReadOptions.DEFAULT);
+            contents = KeyFiles.read(source, '/', ReadOptions.DEFAULT);
+        } catch (InvalidFileException _) {
+            return paste.isInDoubt() ? Outcome.ASK : Outcome.REJECTED;
+        }
         if (!FileSide.isCertain(contents.losses(), Optional.of(paste))) {
             return Outcome.ASK;
         }

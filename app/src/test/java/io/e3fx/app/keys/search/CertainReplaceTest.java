@@ -46,8 +46,7 @@ class CertainReplaceTest extends EditorWindow {
     @Test
     void matchesInAnotherCaseAreCountedAndKept() {
         previewLogLevels();
-        assertThat(driver.shows("1 replacement, 1 in another case not replaced"))
-                .isTrue();
+        assertThat(driver.shows("1 replacement, 1 in another case kept")).isTrue();
         assertThat(driver.shows("It matches only in another case")).isTrue();
         assertThat(FxExtension.onFx(LayoutCheck::problemsOfAllWindows)).isEmpty();
         driver.click("Replace in 1 value");

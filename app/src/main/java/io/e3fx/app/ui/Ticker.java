@@ -3,6 +3,7 @@ package io.e3fx.app.ui;
 import io.e3fx.client.transport.Scheduler;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import javafx.application.Platform;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
@@ -14,13 +15,22 @@ import javafx.util.Subscription;
  */
 public final class Ticker {
 
+    /** Runs an action without waiting for a pulse. */
+    public static final Executor FX_THREAD = Platform::runLater;
+
     private final Scheduler scheduler;
     private final Duration interval;
+    private final Executor fxThread;
     private final Runnable action;
     private Optional<Thread> thread = Optional.empty();
 
     /** Creates a stopped timer; {@link #play()} starts it. */
     public Ticker(Scheduler scheduler, Duration interval, Runnable action) {
+        this(scheduler, interval, FX_THREAD, action);
+    }
+
+    public Ticker(Scheduler scheduler, Duration interval, Executor fxThread, Runnable action) {
+        this.fxThread = fxThread;
         this.scheduler = scheduler;
         this.interval = interval;
         this.action = action;
@@ -58,7 +68,7 @@ public final class Ticker {
     }
 
     private void post(Thread own) {
-        Platform.runLater(() -> {
+        fxThread.execute(() -> {
             if (thread.filter(own::equals).isPresent()) {
                 action.run();
             }

@@ -79,8 +79,7 @@ class DirectorySortBenchmark {
     }
 
     private long sortMillis(KeyTreeViewModel tree, Background background) throws InterruptedException {
-        try (var table = new DirectoryTableViewModel(
-                tree, new SimpleObjectProperty<>(Browsing.NONE), background, List::of, () -> {})) {
+        try (var table = new DirectoryTableViewModel(tree, new SimpleObjectProperty<>(Browsing.NONE), background)) {
             table.show(DIRECTORY);
             table.toggleField("limits.seats");
             long startedAt = System.nanoTime();

@@ -10,7 +10,6 @@ import io.e3fx.app.keys.tree.RowPreviews;
 import io.e3fx.app.keys.tree.TableOrder;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.tree.TreeRow;
-import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Breadcrumb;
 import io.e3fx.app.ui.Controls;
 import io.e3fx.app.ui.EmptyState;
@@ -109,16 +108,15 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
      * Creates an empty table.
      *
      * @param columns the column widths, updated when the user resizes a column
-     * @param browsing has the fields that are columns, and is updated when the user changes them
      */
     public DirectoryView(
             KeyTreeViewModel model,
+            DirectoryTableViewModel rows,
             Actions actions,
             ObjectProperty<ColumnWidths> columns,
-            ObjectProperty<Browsing> browsing,
             Texts texts,
-            Background background) {
-        Scheduler clock = background.scheduler();
+            Scheduler clock) {
+        this.rows = rows;
         this.actions = actions;
         this.model = model;
         this.texts = texts;
@@ -140,7 +138,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         HBox header = new WrappingRow(
                 "pane-header", Nodes.grow(breadcrumb), allLevels, columnButton, addDirectory, addKey, delete);
         setTop(new VBox(header));
-        rows = new DirectoryTableViewModel(model, browsing, background, this::visibleRows, this::refresh);
+        rows.setView(this::visibleRows, this::refresh);
         allLevels.setOnAction(_ -> rows.setAllLevels(allLevels.isSelected()));
         table = new ChildTable(model, texts, clock, actions::open, rows);
         subscriptions.add(model.previews().add(new RowPreviews.Viewport(this::visible, this::refresh)));
@@ -161,7 +159,7 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         columnButton.setOnAction(_ -> menu.openBelow(columnButton));
         columnHeader.setOnOffer(menu::openBelow);
         subscriptions.add(menu::hide);
-        subscriptions.add(rows::close);
+        subscriptions.add(rows.directoryProperty().subscribe((_, next) -> next.ifPresent(this::show)));
         subscriptions.add(() -> copying.unsubscribe());
         subscriptions.add(isOnScreen.subscribe((_, isShown) -> {
             if (!isShown) {
@@ -179,19 +177,12 @@ public final class DirectoryView extends BorderPane implements AutoCloseable {
         subscriptions.add(model.subscribe((_, _) -> refresh()));
     }
 
-    public void show(TreePath directory) {
-        // Load the directory even if it is already shown, because it may have been deleted and restored.
-        model.loader().ensureLoaded(directory);
-        if (shown.equals(Optional.of(directory))) {
-            return;
-        }
+    private void show(TreePath directory) {
         rememberPosition();
         shown = Optional.of(directory);
         breadcrumb.show(directory);
-        rows.show(directory);
         columnHeader.forgetFit();
         showSelection();
-        refresh();
     }
 
     private void rememberPosition() {

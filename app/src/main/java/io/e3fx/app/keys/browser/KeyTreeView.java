@@ -43,7 +43,6 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
 
     private static final long FLASH_MILLIS = 1200;
     private static final Duration FLASH_TICK = Duration.ofMillis(200);
-    private static final Duration CLOCK_TICK = Duration.ofSeconds(1);
 
     private final KeyTreeViewModel model;
     private final Scheduler clock;
@@ -88,9 +87,7 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
         subscriptions.add(model.previews()
                 .add(new RowPreviews.Viewport(
                         () -> list.showingCells().stream().flatMap(cell -> cell.entry().stream()), list::refresh)));
-        Ticker ticking = new Ticker(clock, CLOCK_TICK, this::tick);
-        ticking.play();
-        subscriptions.add(ticking::stop);
+        subscriptions.add(model.lastTickProperty().subscribe((_, _) -> tick()));
         subscriptions.add(flashes::stop);
     }
 
@@ -195,7 +192,6 @@ public final class KeyTreeView extends BorderPane implements AutoCloseable {
 
     /** Updates the TTL countdowns. */
     private void tick() {
-        model.tick(clock.instant());
         if (Nodes.onScreen(this).getValue()) {
             list.cells().stream().filter(KeyCell::hasTtl).forEach(KeyCell::refresh);
         }

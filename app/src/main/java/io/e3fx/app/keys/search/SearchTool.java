@@ -90,6 +90,7 @@ public final class SearchTool {
     /** Creates the controls and registers their commands. */
     public SearchTool(
             Page page,
+            SearchViewModel model,
             KeyTreeViewModel keys,
             EditorViewModel editor,
             CommandTable commands,
@@ -102,12 +103,7 @@ public final class SearchTool {
         this.keys = keys;
         this.editor = editor;
         separator = cluster.session().access().separator();
-        model = new SearchViewModel(
-                cluster::source,
-                keys::upToDateTree,
-                page.context().choices()::encryption,
-                separator,
-                page.context().background());
+        this.model = model;
         form = new SearchForm(page.context().texts(), viewTop(), this::search);
         recent = new RecentMenu(page.context().texts(), form);
         form.beforeDiscard(this::rememberFinished);
@@ -135,19 +131,8 @@ public final class SearchTool {
         view.visibleProperty().subscribe(keys::setCovered);
         model.resultsProperty().subscribe((_, _) -> openIfPending());
         page.scope().watch(form.sceneProperty().flatMap(Scene::focusOwnerProperty), _ -> awaited.set(Awaited.NOTHING));
-        cluster.onWatchUpdates(model::accept);
-        cluster.onRecovery(() -> {
-            if (model.state() instanceof State.Failed(var failure) && failure.isTransient()) {
-                // As after typing, a search that reads values waits for the user.
-                search(Trigger.TYPING);
-            }
-        });
-        page.scope().add(cluster.sourceProperty().subscribe((_, _) -> {
-            model.forgetNames();
-            search(Trigger.TYPING);
-        }));
+        page.scope().add(cluster.sourceProperty().subscribe((_, _) -> awaited.set(Awaited.NOTHING)));
         page.scope().add(keys.viewTopProperty().subscribe((_, top) -> form.setTop(top)));
-        page.scope().add(model::close);
         page.scope().onChange(this::noteShownDirectory, cluster.editor().stateProperty(), keys.selectionProperty());
         commands.on(OPEN, () -> form.prompt(viewTop()))
                 .on(AppCommand.GO_TO, this::goTo)
@@ -210,12 +195,6 @@ public final class SearchTool {
     public void find(String text) {
         form.reset();
         form.type(text);
-    }
-
-    /** Discards the cached key names and repeats the search. */
-    public void refresh() {
-        model.forgetNames();
-        model.repeat();
     }
 
     public void toggleBookmarks() {

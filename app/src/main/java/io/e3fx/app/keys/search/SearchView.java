@@ -285,7 +285,7 @@ final class SearchView extends BorderPane {
         if (!isOnScreen.getValue()) {
             return;
         }
-        model.tick(list.lookupAll(".list-cell").stream()
+        model.showTtls(list.lookupAll(".list-cell").stream()
                 .flatMap(node -> node instanceof HitCell cell && cell.isVisible()
                         ? Stream.ofNullable(cell.getItem())
                         : Stream.empty())

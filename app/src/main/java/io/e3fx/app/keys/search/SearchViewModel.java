@@ -30,7 +30,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /** Runs one search at a time, lists the hits as they arrive, and keeps them current. Confined to the FX thread. */
-final class SearchViewModel implements AutoCloseable {
+public final class SearchViewModel implements AutoCloseable {
     sealed interface State {
         /** There is nothing to search for. */
         record None() implements State {}
@@ -109,6 +109,7 @@ final class SearchViewModel implements AutoCloseable {
 
     private Optional<NameCache> names = Optional.empty();
     private Optional<Search> search = Optional.empty();
+    private Optional<SearchInput> lastInput = Optional.empty();
     private Runnable repeat = () -> {};
     private long openedRevision;
     private boolean isWatching = true;
@@ -128,7 +129,7 @@ final class SearchViewModel implements AutoCloseable {
 
     private Runnable onReset = () -> {};
 
-    SearchViewModel(
+    public SearchViewModel(
             Supplier<KeySource> source,
             Supplier<KeyTree> tree,
             Supplier<EncryptionKeys> encryption,
@@ -202,6 +203,7 @@ final class SearchViewModel implements AutoCloseable {
     /** Starts a search, cancelling the previous one. */
     void search(SearchInput input, Trigger trigger) {
         reset();
+        lastInput = Optional.of(input);
         if (input.isEmpty()) {
             show(new State.None());
             return;
@@ -289,6 +291,25 @@ final class SearchViewModel implements AutoCloseable {
         repeat.run();
     }
 
+    /** Discards the cached key names and repeats the search. */
+    public void refresh() {
+        names = Optional.empty();
+        repeat();
+    }
+
+    /** Repeats a search that an outage has ended. As after typing, one that reads values waits for the user. */
+    public void recover() {
+        if (state() instanceof State.Failed(var failure) && failure.isTransient()) {
+            lastInput.ifPresent(input -> search(input, Trigger.TYPING));
+        }
+    }
+
+    /** Searches the new source, as after typing. */
+    public void sourceChanged() {
+        names = Optional.empty();
+        lastInput.ifPresentOrElse(input -> search(input, Trigger.TYPING), () -> show(new State.None()));
+    }
+
     /**
      * Notifies the search that the path is a directory. In v3, a key can have the same path as a directory. The results
      * list such a key inside the directory, as the tree does.
@@ -296,10 +317,6 @@ final class SearchViewModel implements AutoCloseable {
     void noteDirectory(TreePath path) {
         search.ifPresent(current -> current.noteDirectory(path));
         update();
-    }
-
-    void forgetNames() {
-        names = Optional.empty();
     }
 
     /** Cancels the running search and retains its hits. */
@@ -314,7 +331,7 @@ final class SearchViewModel implements AutoCloseable {
      * Applies watch updates. Also records the revision at which the watch first became live, so that a search can
      * filter for keys modified since the page was opened.
      */
-    void accept(List<WatchUpdate> updates) {
+    public void accept(List<WatchUpdate> updates) {
         for (WatchUpdate update : updates) {
             switch (update) {
                 case WatchUpdate.Live live -> {
@@ -398,12 +415,16 @@ final class SearchViewModel implements AutoCloseable {
         return changes;
     }
 
+    /** Repeats a check for empty directories that has failed. Call about once a second. */
+    public void tick() {
+        emptied.check();
+    }
+
     /**
      * If the search filters by TTL, refreshes the TTLs on screen and loads the missing ones. They can be missing because
      * v3 watch events carry no TTL. Call about once a second.
      */
-    void tick(List<Long> leasesOnScreen) {
-        emptied.check();
+    void showTtls(List<Long> leasesOnScreen) {
         if (hasTtlFilter) {
             shownLeases = leasesOnScreen;
             update();

@@ -30,6 +30,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 
 /**
@@ -80,14 +82,15 @@ public final class DirectoryTableViewModel implements AutoCloseable {
     private final KeyTreeViewModel keys;
     private final ObjectProperty<Browsing> browsing;
     private final Background background;
-    private final Supplier<List<TreeEntry>> visibleRows;
-    private final Runnable changed;
     private final Latest reading;
     private final Subscription events;
     private final Map<Key, Digest> digests = new HashMap<>();
     private final Map<Long, Optional<Instant>> expirations = new HashMap<>();
     private final SequencedMap<TreePath, TableOrder> earlierOrders = new LinkedHashMap<>();
     private final Set<TreePath> withAllLevels = new HashSet<>();
+    private final ReadOnlyObjectWrapper<Optional<TreePath>> shown = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private Supplier<List<TreeEntry>> visibleRows = List::of;
+    private Runnable changed = () -> {};
     private TreePath directory = TreePath.ROOT;
     private Optional<TableOrder> order = Optional.empty();
     private EntryList rows = Children.none();
@@ -106,29 +109,36 @@ public final class DirectoryTableViewModel implements AutoCloseable {
     private boolean isReading;
     private boolean isVisibleReadDue;
 
-    /**
-     * Creates a model of the root directory.
-     *
-     * @param changed asks the view to call {@link #update} and to redraw
-     */
-    public DirectoryTableViewModel(
-            KeyTreeViewModel keys,
-            ObjectProperty<Browsing> browsing,
-            Background background,
-            Supplier<List<TreeEntry>> visibleRows,
-            Runnable changed) {
+    public DirectoryTableViewModel(KeyTreeViewModel keys, ObjectProperty<Browsing> browsing, Background background) {
         this.keys = keys;
         this.browsing = browsing;
         this.background = background;
-        this.visibleRows = visibleRows;
-        this.changed = changed;
         reading = new Latest(background);
         events = keys.onEvents(this::accept, this::forgetValues)
                 .and(browsing.map(_ -> fields()).subscribe((_, _) -> fieldsChanged()));
     }
 
+    /**
+     * Connects the view.
+     *
+     * @param changed asks the view to call {@link #update} and to redraw
+     */
+    public void setView(Supplier<List<TreeEntry>> visibleRows, Runnable changed) {
+        this.visibleRows = visibleRows;
+        this.changed = changed;
+    }
+
+    /** The directory. It changes before the rows do. */
+    public ReadOnlyObjectProperty<Optional<TreePath>> directoryProperty() {
+        return shown.getReadOnlyProperty();
+    }
+
     /** Shows another directory, with the levels and in the order that it last had here. */
     public void show(TreePath next) {
+        if (shown.get().equals(Optional.of(next))) {
+            return;
+        }
+        shown.set(Optional.of(next));
         order.ifPresent(selected -> earlierOrders.putLast(directory, selected));
         directory = next;
         order = Optional.ofNullable(earlierOrders.remove(next)).filter(this::hasColumn);
@@ -136,6 +146,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
             earlierOrders.pollFirstEntry();
         }
         listLevels();
+        changed.run();
     }
 
     /** Whether the rows are the keys at all levels, rather than the directory's children. */

@@ -66,6 +66,7 @@ public final class KeyTreeViewModel implements ShownTree {
 
     private final ReadOnlyObjectWrapper<KeyTree> tree;
     private final ReadOnlyObjectWrapper<TreeLines> lines = new ReadOnlyObjectWrapper<>(TreeLines.none());
+    private final ReadOnlyObjectWrapper<Instant> lastTick = new ReadOnlyObjectWrapper<>(Instant.MIN);
     private final TreeSelection selection;
 
     private final ExpandedDirectories expanded = new ExpandedDirectories();
@@ -448,6 +449,12 @@ public final class KeyTreeViewModel implements ShownTree {
         }
         loader.tick();
         counts.update();
+        lastTick.set(now);
+    }
+
+    /** Changes with each {@link #tick}, so that a view can count down TTLs without a timer of its own. */
+    public ReadOnlyObjectProperty<Instant> lastTickProperty() {
+        return lastTick.getReadOnlyProperty();
     }
 
     /** Whether rows that are not visible may be out of date, because the watch does not cover them. */

@@ -5,12 +5,12 @@ import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.browser.DirectoryView;
 import io.e3fx.app.keys.changes.ChangesTool;
 import io.e3fx.app.keys.changes.WindowChanges;
-import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.keys.editor.EditorView;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.Banners;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.PageContext;
+import io.e3fx.app.shell.workspace.KeysViewModel.Content;
 import io.e3fx.app.ui.Banner;
 import io.e3fx.app.ui.EmptyState;
 import io.e3fx.app.ui.Nodes;
@@ -40,6 +40,7 @@ import javafx.scene.layout.StackPane;
 final class CenterPane extends BorderPane implements AutoCloseable {
 
     private final ClusterViewModel cluster;
+    private final KeysViewModel model;
     private final EditorView editor;
     private final DirectoryView directory;
     private final Slot content;
@@ -64,6 +65,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
      */
     CenterPane(
             ClusterViewModel cluster,
+            KeysViewModel model,
             Node tabs,
             KeyCommands commands,
             ObjectProperty<ColumnWidths> columns,
@@ -71,6 +73,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
             PageContext context) {
         this.newEmpty = newEmpty;
         this.cluster = cluster;
+        this.model = model;
         texts = context.texts();
         denial.setId("write-denied");
         setTop(tabs);
@@ -80,17 +83,12 @@ final class CenterPane extends BorderPane implements AutoCloseable {
                 context.values(),
                 context.failureMessages(),
                 new WindowChanges(cluster.changes(), context.texts()));
-        directory = new DirectoryView(
-                cluster.keys(), commands, columns, cluster.browsingProperty(), context.texts(), context.background());
+        directory =
+                new DirectoryView(cluster.keys(), model.table(), commands, columns, context.texts(), context.clock());
         content = new Slot(editor, directory);
+        content.show(editor);
         setCenter(content);
-        subscriptions.add(cluster.editor().stateProperty().subscribe(this::show));
-        subscriptions.watch(cluster.keys().linesProperty(), _ -> {
-            EditState state = cluster.editor().stateProperty().get();
-            if (state instanceof EditState.Gone || hasNothingToShow(state) != showsEmptyKeyspace()) {
-                show(state);
-            }
-        });
+        subscriptions.add(model.contentProperty().subscribe((_, next) -> show(next)));
     }
 
     /** Whether the selection has details to show. A directory has none. */
@@ -181,13 +179,7 @@ final class CenterPane extends BorderPane implements AutoCloseable {
 
     /** Whether the top directory is loaded, so that it is known whether the keyspace is empty. */
     ObservableValue<Boolean> isListedProperty() {
-        return cluster.keys().linesProperty().map(_ -> isListed());
-    }
-
-    private boolean isListed() {
-        TreePath top = cluster.keys().top();
-        return cluster.keys().loader().status(top).isEmpty()
-                && cluster.keys().treeProperty().get().directory(top).isPresent();
+        return cluster.keys().linesProperty().map(_ -> model.isListed());
     }
 
     boolean showsEmptyKeyspace() {
@@ -219,30 +211,20 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         directory.close();
     }
 
-    /** Whether there are no keys, and no draft, hidden key or deleted key is open. */
-    private boolean hasNothingToShow(EditState state) {
-        TreePath top = cluster.keys().top();
-        boolean isAtTop = state.path().orElse(top).equals(top) && state.typed().isEmpty();
-        if (!isAtTop || cluster.source().isPast() || !isListed()) {
-            return false;
-        }
-        return cluster.keys()
-                .treeProperty()
-                .get()
-                .directory(top)
-                .filter(listed -> listed.children().isEmpty())
-                .isPresent();
-    }
-
-    private void show(EditState state) {
+    private void show(Content next) {
         boolean wasEmpty = showsEmptyKeyspace();
         boolean hadFocus = Nodes.ownsFocus(content);
-        if (hasNothingToShow(state)) {
-            showEmptyKeyspace();
-            hasDetails.set(false);
-        } else {
-            showSelection(state);
+        switch (next) {
+            case Content.Editor _ -> showEditor();
+            case Content.Table _ -> showTable();
+            case Content.AddedLater(TreePath path, int keys) -> {
+                addedLater.display(
+                        Icon.ADD_DIRECTORY, texts.get("past.added.title"), texts.get("past.added", keys, path));
+                content.show(addedLater);
+            }
+            case Content.NoKeys _ -> showEmptyKeyspace();
         }
+        hasDetails.set(next instanceof Content.Editor);
         if (wasEmpty != showsEmptyKeyspace()) {
             onEmptyChanged.accept(hadFocus);
         }
@@ -258,33 +240,19 @@ final class CenterPane extends BorderPane implements AutoCloseable {
         }
     }
 
-    private void showSelection(EditState state) {
-        Optional<TreePath> path = state.path();
+    private void showTable() {
+        boolean hadFocus = editor.isFocusWithin();
+        content.show(directory);
+        if (hadFocus) {
+            focusValue();
+        }
+    }
 
-        int added =
-                state instanceof EditState.Gone gone ? cluster.keys().marks().addedBelow(gone.key()) : 0;
-        if (added > 0) {
-            addedLater.display(
-                    Icon.ADD_DIRECTORY,
-                    texts.get("past.added.title"),
-                    texts.get("past.added", added, path.orElseThrow()));
-            content.show(addedLater);
-            hasDetails.set(false);
-        } else if (cluster.showsTable(state)) {
-            directory.show(path.orElse(TreePath.ROOT));
-            boolean hadFocus = editor.isFocusWithin();
-            content.show(directory);
-            if (hadFocus) {
-                focusValue();
-            }
-            hasDetails.set(false);
-        } else {
-            boolean hadFocus = directory.isFocusWithin();
-            content.show(editor);
-            if (hadFocus) {
-                editor.requestFocus();
-            }
-            hasDetails.set(true);
+    private void showEditor() {
+        boolean hadFocus = directory.isFocusWithin();
+        content.show(editor);
+        if (hadFocus) {
+            editor.requestFocus();
         }
     }
 }

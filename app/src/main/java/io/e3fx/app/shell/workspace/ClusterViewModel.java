@@ -7,7 +7,6 @@ import io.e3fx.app.cluster.members.MembersViewModel;
 import io.e3fx.app.cluster.timeline.TimelineViewModel;
 import io.e3fx.app.keys.changes.TasksViewModel;
 import io.e3fx.app.keys.changes.UndoViewModel;
-import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.keys.editor.EditorViewModel;
 import io.e3fx.app.keys.tabs.KeyTabsViewModel;
 import io.e3fx.app.keys.tabs.TabsSync;
@@ -45,7 +44,6 @@ import io.e3fx.client.members.ObservedMember;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
-import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.run.LogStore;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
@@ -467,16 +465,6 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                 .at(endpoint)
                 .map(ObservedMember::name)
                 .orElse(endpoint.authority());
-    }
-
-    /** Whether the page shows a directory's table instead of the editor. A search result may be outdated, so a read wins. */
-    boolean showsTable(EditState state) {
-        return switch (state) {
-            case EditState.Loading(TreePath path) -> isDirectory(path);
-            case EditState.Viewing viewing -> !(viewing.node() instanceof KeyRow);
-            case EditState.Nothing _, EditState.Gone _, EditState.Unreadable _, EditState.Editing _, EditState.Busy _ ->
-                false;
-        };
     }
 
     void whileOpen(Subscription subscription) {

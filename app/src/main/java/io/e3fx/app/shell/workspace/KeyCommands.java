@@ -9,14 +9,12 @@ import io.e3fx.app.keys.operations.NewNodeDialog;
 import io.e3fx.app.keys.operations.OperationCommands;
 import io.e3fx.app.keys.operations.SampleKeys;
 import io.e3fx.app.keys.operations.SaveAllDialog;
-import io.e3fx.app.keys.search.SearchTool;
 import io.e3fx.app.keys.tree.TreeSelection;
 import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.page.CommandTable;
 import io.e3fx.app.page.CopyCommands;
 import io.e3fx.app.page.Link;
 import io.e3fx.app.page.Page;
-import io.e3fx.app.page.WritePermissions;
 import io.e3fx.app.session.changes.ChangeIntent;
 import io.e3fx.app.session.changes.ChangeKind;
 import io.e3fx.app.session.changes.ChangeResult;
@@ -39,20 +37,11 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
 
     private final Page page;
     private final ClusterViewModel cluster;
-    private final SearchTool search;
     private final OperationCommands operations;
     private final Optional<HistoryCommands> history;
-    private final WritePermissions permissions;
     private Runnable focusValue = () -> {};
 
-    KeyCommands(
-            Page page,
-            ClusterViewModel cluster,
-            OperationCommands operations,
-            SearchTool search,
-            WritePermissions permissions) {
-        this.permissions = permissions;
-        this.search = search;
+    KeyCommands(Page page, ClusterViewModel cluster, OperationCommands operations) {
         this.page = page;
         this.cluster = cluster;
         this.operations = operations;
@@ -70,7 +59,6 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
                 .on(AppCommand.DUPLICATE, this::duplicate)
                 .on(AppCommand.DELETE, this::deleteSelected)
                 .on(AppCommand.SAVE_VALUE, () -> page.withSelectedNode(this::saveValue))
-                .on(AppCommand.REFRESH, this::refresh)
                 .on(AppCommand.LOAD_SAMPLES, this::loadSamples);
         table.denyWhen(
                 AppCommand.DELETE,
@@ -159,17 +147,6 @@ final class KeyCommands implements EditorActions, DirectoryView.Actions {
 
     private void saveValue(KeyNode node) {
         node.value().ifPresent(value -> new SaveValueDialog(page, node, value).show());
-    }
-
-    /** Reloads the tree, the editor, the permissions and the search results. */
-    private void refresh() {
-        cluster.keys().reloadAll();
-        cluster.editor().reload();
-        permissions.refresh();
-        search.refresh();
-        if (cluster.statusProperty().get().needsLogin()) {
-            cluster.session().reconnect();
-        }
     }
 
     /** Writes the sample keys. On a production cluster, asks for confirmation first. */

@@ -28,6 +28,7 @@ import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Slot;
 import io.e3fx.app.ui.Subscriptions;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.EtcdException.Reason;
 import io.e3fx.icons.Icon;
 import java.util.Optional;
@@ -45,6 +46,7 @@ final class KeysPage implements AutoCloseable {
 
     private final Page page;
     private final ClusterViewModel cluster;
+    private final KeysViewModel model;
     private final CommandTable commands;
     private final BorderPane frame;
     private final ToolPanes panes;
@@ -79,9 +81,11 @@ final class KeysPage implements AutoCloseable {
         this.panes = panes;
         this.frame = frame;
         PageContext context = page.context();
+        model = new KeysViewModel(cluster, permissions::refresh, Ticker.FX_THREAD);
         operations = new OperationCommands(page, cluster.keys(), cluster.changes(), cluster.tasks());
-        search = new SearchTool(page, cluster.keys(), cluster.editor(), commands, operations, cluster.bookmarks());
-        keyCommands = new KeyCommands(page, cluster, operations, search, permissions);
+        search = new SearchTool(
+                page, model.search(), cluster.keys(), cluster.editor(), commands, operations, cluster.bookmarks());
+        keyCommands = new KeyCommands(page, cluster, operations);
         // Reading a member's local data needs no quorum, but the login and the role lookup do. So report NO_QUORUM as a
         // login problem.
         memberData = new MemberDataViewModel(
@@ -95,11 +99,13 @@ final class KeysPage implements AutoCloseable {
         tabs = new TabCommands(page, cluster.keys(), cluster.tabs());
         center = new CenterPane(
                 cluster,
+                model,
                 tabs.view(),
                 keyCommands,
                 settingsStore.columnsProperty(),
                 () -> new EmptyKeyspace(page, cluster, commands),
                 context);
+        model.start();
         treePane = new TreePane(cluster, center, commands, search, operations, host.clipboard(), context);
         FirstV2Key.follow(page, center, commands, settingsStore);
         details = new Lazy<>(this::createDetails);
@@ -203,6 +209,7 @@ final class KeysPage implements AutoCloseable {
                         center.editor().visibleProperty().and(center.editor().showsValue()))
                 .on(AppCommand.SAVE, center.editor()::save)
                 .toggle(AppCommand.COMPARE, center.editor().comparingProperty(), center.editor()::toggleComparison)
+                .on(AppCommand.REFRESH, model::refresh)
                 .on(AppCommand.REVERT, cluster.editor()::revert)
                 .on(AppCommand.FOCUS_TREE, this::focusKeys)
                 .on(AppCommand.FOCUS_EDITOR, center::focusValue)
@@ -352,6 +359,7 @@ final class KeysPage implements AutoCloseable {
 
     @Override
     public void close() {
+        model.close();
         tabs.close();
         treePane.close();
         center.close();

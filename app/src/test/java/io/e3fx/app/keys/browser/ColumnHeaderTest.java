@@ -61,8 +61,8 @@ class ColumnHeaderTest {
         Background background = new Background(_ -> {}, new FxMailbox(Scheduler.SYSTEM, _ -> {}));
         KeyTreeViewModel keys = new KeyTreeViewModel(
                 TreePath.ROOT, Optional.empty(), new KitKeys(kit, ApiVersion.V3), background, Object::toString);
-        DirectoryTableViewModel rows = new DirectoryTableViewModel(
-                keys, new SimpleObjectProperty<>(Browsing.NONE), background, List::of, () -> {});
+        DirectoryTableViewModel rows =
+                new DirectoryTableViewModel(keys, new SimpleObjectProperty<>(Browsing.NONE), background);
         table = new ChildTable(keys, texts, InstantSource.fixed(Instant.EPOCH), _ -> {}, rows);
         header = new ColumnHeader(table, rows, columns, texts);
         header.update();

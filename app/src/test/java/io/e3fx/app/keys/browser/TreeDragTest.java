@@ -100,8 +100,8 @@ class TreeDragTest implements TreeDrops {
         keys.put("/b/c", "1");
         keys.put("/b/c/below", "1");
         robot.interact(() -> {
-            DirectoryTableViewModel table = new DirectoryTableViewModel(
-                    model, new SimpleObjectProperty<>(Browsing.NONE), background, List::of, () -> {});
+            DirectoryTableViewModel table =
+                    new DirectoryTableViewModel(model, new SimpleObjectProperty<>(Browsing.NONE), background);
             model.select(Optional.of(TreePath.ROOT));
             table.setAllLevels(true);
             table.update(true);

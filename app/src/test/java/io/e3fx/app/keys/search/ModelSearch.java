@@ -3,13 +3,11 @@ package io.e3fx.app.keys.search;
 import io.e3fx.app.keys.search.SearchViewModel.State;
 import io.e3fx.app.keys.search.SearchViewModel.Trigger;
 import io.e3fx.app.keys.tree.TreeEntry;
-import io.e3fx.app.shell.workspace.ClusterViewModel;
-import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.text.TimedPattern;
-import io.e3fx.keyspace.kubernetes.EncryptionKeys;
+import io.e3fx.client.tree.TreePath;
 import java.util.List;
 
-/** The search of a tab without its controls, connected as {@link SearchTool} connects it. */
+/** The form and the list of a search, for the model test. */
 public final class ModelSearch {
     /** What the status line says about the hits. */
     public enum Claim {
@@ -20,56 +18,28 @@ public final class ModelSearch {
         MAY_BE_OUTDATED
     }
 
-    private final ClusterViewModel cluster;
+    private final TreePath top;
     private final SearchViewModel model;
     private String text = "";
     private boolean isInValues;
 
-    public ModelSearch(ClusterViewModel cluster, Background background) {
-        this.cluster = cluster;
-        model = new SearchViewModel(
-                cluster::source,
-                cluster.keys()::upToDateTree,
-                () -> EncryptionKeys.NONE,
-                cluster.session().access().separator(),
-                background);
-        cluster.onWatchUpdates(model::accept);
-        cluster.onRecovery(() -> {
-            if (model.state() instanceof State.Failed) {
-                start();
-            }
-        });
-        cluster.sourceProperty().subscribe((_, _) -> {
-            model.forgetNames();
-            start();
-        });
+    public ModelSearch(SearchViewModel model, TreePath top) {
+        this.model = model;
+        this.top = top;
     }
 
     public void search(String typed, boolean inValues) {
         text = typed;
         isInValues = inValues;
-        start();
-    }
-
-    private void start() {
         model.search(
                 new SearchInput(
-                        cluster.keys().top(),
+                        top,
                         text,
                         TimedPattern.Case.values()[0],
                         TimedPattern.Kind.WORDS,
                         isInValues ? Query.Place.VALUES : Query.Place.NAMES,
                         SearchInput.Choices.ANY),
                 Trigger.REQUEST);
-    }
-
-    public void tick() {
-        model.tick(List.of());
-    }
-
-    public void refresh() {
-        model.forgetNames();
-        model.repeat();
     }
 
     public String text() {

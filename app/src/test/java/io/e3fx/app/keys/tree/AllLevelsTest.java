@@ -266,8 +266,7 @@ class AllLevelsTest {
 
     private void open() {
         tree = new KeyTreeViewModel(TreePath.ROOT, keys.hiddenPrefix(), keys, background, Object::toString);
-        table = new DirectoryTableViewModel(
-                tree, new SimpleObjectProperty<>(Browsing.NONE), background, List::of, () -> {});
+        table = new DirectoryTableViewModel(tree, new SimpleObjectProperty<>(Browsing.NONE), background);
         tree.open(TreePath.ROOT);
         tree.open(DIRECTORY);
         tree.select(Optional.of(DIRECTORY));

@@ -37,8 +37,8 @@ class DirectoryTableViewModelTest {
     private final V3Client client = new V3Client(cluster.endpoints(), kit.options());
     private final KeyTreeViewModel tree =
             new KeyTreeViewModel(TreePath.ROOT, Optional.empty(), client.keys(), background, Object::toString);
-    private final DirectoryTableViewModel table = new DirectoryTableViewModel(
-            tree, new SimpleObjectProperty<>(Browsing.NONE), background, List::of, () -> {});
+    private final DirectoryTableViewModel table =
+            new DirectoryTableViewModel(tree, new SimpleObjectProperty<>(Browsing.NONE), background);
 
     @Test
     void sortsByEachColumn() {

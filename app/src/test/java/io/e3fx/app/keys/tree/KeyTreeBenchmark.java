@@ -14,6 +14,7 @@ import io.e3fx.app.ui.FxBatch;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.Ticker;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
 import io.e3fx.client.kv.KeyEntry;
@@ -63,6 +64,10 @@ class KeyTreeBenchmark {
     private final GeneratedKeys keys = new GeneratedKeys();
     private final KeyTreeViewModel model = new KeyTreeViewModel(
             TreePath.ROOT, Optional.empty(), keys, new Background(executor, mailbox), Object::toString);
+    private final DirectoryTableViewModel rows = new DirectoryTableViewModel(
+            model, new SimpleObjectProperty<>(Browsing.NONE), new Background(executor, FxMailbox.onPulse()));
+    private final Ticker ticker =
+            new Ticker(Scheduler.SYSTEM, Duration.ofSeconds(1), () -> model.tick(Scheduler.SYSTEM.instant()));
     private long lastIndex = 10_000_000;
     private KeyTreeView view;
     private DirectoryView table;
@@ -72,17 +77,19 @@ class KeyTreeBenchmark {
         view = new KeyTreeView(model, Texts.load(), Scheduler.SYSTEM);
         table = new DirectoryView(
                 model,
+                rows,
                 new NoActions(),
                 new SimpleObjectProperty<>(ColumnWidths.defaults()),
-                new SimpleObjectProperty<>(Browsing.NONE),
                 Texts.load(),
-                new Background(executor, FxMailbox.onPulse()));
+                Scheduler.SYSTEM);
+        ticker.play();
         stage.setScene(new Scene(new HBox(view, table), 900, 800));
         stage.show();
     }
 
     @AfterEach
     void end(FxRobot robot) {
+        robot.interact(ticker::stop);
         robot.interact(view::close);
         robot.interact(table::close);
         executor.shutdownNow();
@@ -165,7 +172,7 @@ class KeyTreeBenchmark {
 
         Stalls selecting = selecting(robot);
         meter = StallMeter.start();
-        robot.interact(() -> table.show(TreePath.of("/big")));
+        robot.interact(() -> rows.show(TreePath.of("/big")));
         robot.interact(() -> table.table().requestFocus());
         robot.push(KeyCode.END).push(KeyCode.PAGE_UP).push(KeyCode.HOME);
         Stalls tableStalls = meter.stop();

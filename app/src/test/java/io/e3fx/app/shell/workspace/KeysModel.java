@@ -256,7 +256,7 @@ final class KeysModel {
             case SEARCH_VALUES -> tab.search.search("y", true);
             case OPEN_HIT -> openHit(step.number());
             case ALL_LEVELS -> tab.shownTable().ifPresent(_ -> tab.table.setAllLevels(!tab.table.hasAllLevels()));
-            case REFRESH -> tab.refresh();
+            case REFRESH -> tab.page.refresh();
             case TRAVEL -> travel(step.number());
             case RETURN -> tab.cluster.readLive();
             case HIDE -> tab.cluster.setHidden(true);

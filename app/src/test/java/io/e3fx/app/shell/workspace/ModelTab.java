@@ -2,7 +2,6 @@ package io.e3fx.app.shell.workspace;
 
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.cluster.timeline.TimelineViewModel;
-import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.keys.search.ModelSearch;
 import io.e3fx.app.keys.tree.Children;
 import io.e3fx.app.keys.tree.DirectoryTableViewModel;
@@ -23,35 +22,29 @@ import io.e3fx.app.ui.value.ValueChoices;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.run.JournalFolder;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A tab with its real session, watch and view-models. In place of the views, it asks for all rows and previews, and shows
- * a table where {@link CenterPane} would. Confined to the thread that runs the mailbox.
+ * A tab with its real session, watch and view-models. In place of the views, it asks for all rows and previews.
+ * Confined to the thread that runs the mailbox.
  */
 final class ModelTab implements AutoCloseable {
     private static final Texts TEXTS = Texts.load();
-    private static final Duration TICK = Duration.ofSeconds(1);
     /** More rows do not fit on a screen. */
     private static final int MAX_VISIBLE_ROWS = 60;
 
     final ClusterViewModel cluster;
+    final KeysViewModel page;
     final KeyTreeViewModel keys;
     final DirectoryTableViewModel table;
     final ModelSearch search;
 
-    private final Background background;
     private final Keyspaces keyspaces;
-    private Optional<TreePath> tableDirectory = Optional.empty();
-    private boolean showsTable;
-    private boolean isClosed;
 
     ModelTab(ConnectionSettings access, Background background, Path folder) {
-        this.background = background;
         PageContext context = new PageContext(
                 background,
                 TEXTS,
@@ -68,40 +61,21 @@ final class ModelTab implements AutoCloseable {
         keyspaces.setProbing(false);
         keyspaces.setHidden(true);
         keys = cluster.keys();
-        search = new ModelSearch(cluster, cluster.context().background());
-        table = new DirectoryTableViewModel(
-                keys, cluster.browsingProperty(), cluster.context().background(), this::tableRows, this::redraw);
+        page = new KeysViewModel(cluster, () -> {}, background.mailbox()::post);
+        search = new ModelSearch(page.search(), keys.top());
+        table = page.table();
+        table.setView(this::tableRows, this::redraw);
         keys.previews().add(new RowPreviews.Viewport(this::visible, this::redraw));
         keys.subscribe((_, _) -> redraw());
         keys.linesProperty().subscribe((_, _) -> redraw());
-        cluster.editor().stateProperty().subscribe(this::show);
+        page.contentProperty().subscribe((_, _) -> redraw());
+        page.start();
         keys.counts().setActive(true);
         cluster.start();
-        tick();
-    }
-
-    private void tick() {
-        if (!isClosed) {
-            keys.tick(background.scheduler().instant());
-            search.tick();
-            background.mailbox().postAfter(TICK, this::tick);
-        }
-    }
-
-    private void show(EditState state) {
-        showsTable = cluster.showsTable(state);
-        if (showsTable) {
-            keys.loader().ensureLoaded(state.path().orElseThrow());
-            if (!tableDirectory.equals(state.path())) {
-                tableDirectory = state.path();
-                table.show(tableDirectory.orElseThrow());
-            }
-        }
-        redraw();
     }
 
     private void redraw() {
-        table.update(showsTable);
+        table.update(shownTable().isPresent());
         visible().map(keys.previews()::complete).forEach(keys.counts()::of);
     }
 
@@ -120,27 +94,21 @@ final class ModelTab implements AutoCloseable {
 
     /** The directory whose table is on screen. */
     Optional<TreePath> shownTable() {
-        return tableDirectory.filter(_ -> showsTable);
+        return page.contentProperty().get() instanceof KeysViewModel.Content.Table(TreePath directory)
+                ? Optional.of(directory)
+                : Optional.empty();
     }
 
     List<TreeEntry> tableRows() {
-        Children rows = showsTable ? table.listed() : Children.none();
+        Children rows = shownTable().isPresent() ? table.listed() : Children.none();
         return IntStream.range(0, Math.min(rows.size(), MAX_VISIBLE_ROWS))
                 .mapToObj(rows::get)
                 .toList();
     }
 
-    /** F5. */
-    void refresh() {
-        keys.reloadAll();
-        cluster.editor().reload();
-        search.refresh();
-    }
-
     @Override
     public void close() {
-        isClosed = true;
-        table.close();
+        page.close();
         keyspaces.close();
         cluster.close();
         cluster.session().close();

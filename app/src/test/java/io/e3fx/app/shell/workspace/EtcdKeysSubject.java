@@ -136,12 +136,12 @@ final class EtcdKeysSubject implements KeysSubject {
     }
 
     @Override
-    public SortedMap<String, String> keys() {
-        SortedMap<String, String> keys = new TreeMap<>();
+    public SortedMap<String, StoredKeys.Version> keys() {
+        SortedMap<String, StoredKeys.Version> keys = new TreeMap<>();
         for (JsonObject pair : call("kv/range", ALL_KEYS).objects("kvs")) {
             keys.put(
                     new String(pair.bytes("key"), StandardCharsets.UTF_8),
-                    new String(pair.bytes("value"), StandardCharsets.UTF_8));
+                    new StoredKeys.Version(new String(pair.bytes("value"), StandardCharsets.UTF_8), pair.number("mod_revision"), pair.fields().containsKey("lease")));
         }
         return keys;
     }
@@ -188,6 +188,26 @@ final class EtcdKeysSubject implements KeysSubject {
     @Override
     public void holdResponse(int number) {
         link.holdResponses(true);
+    }
+
+    @Override
+    public void holdReads() {
+        link.holdResponses(true);
+    }
+
+    @Override
+    public void holdWrite() {
+        link.holdResponses(true);
+    }
+
+    @Override
+    public void loseWrite(boolean isApplied) {
+        // The link cannot tell a write from a read. A dropped watch breaks the writes in flight too.
+    }
+
+    @Override
+    public void readFromLaggingMember() {
+        // There is no other member.
     }
 
     @Override

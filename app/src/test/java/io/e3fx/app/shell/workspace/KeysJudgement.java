@@ -1,5 +1,6 @@
 package io.e3fx.app.shell.workspace;
 
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.keys.search.ModelSearch;
 import io.e3fx.app.keys.tree.Children;
@@ -25,7 +26,7 @@ record KeysJudgement(ModelTab tab, StoredKeys stored, KeysSetup setup) {
     /** Describes the first thing that is untrue or still loading. It begins with the part of the tab, and a colon. */
     Optional<String> firstFault() {
         ConnectionStatus status = tab.cluster.statusProperty().get();
-        if (status.state() != ConnectionStatus.State.LIVE) {
+        if (status.state() != ConnectionStatus.State.LIVE && !tab.isNarrowed()) {
             return Optional.of("status: " + status);
         }
         return tab.lines().stream()
@@ -34,6 +35,21 @@ record KeysJudgement(ModelTab tab, StoredKeys stored, KeysSetup setup) {
                 .or(this::editorFault)
                 .or(() -> tab.shownTable().flatMap(this::tableFault))
                 .or(this::searchFault);
+    }
+
+    /** Even a narrowed watch covers the open key, so its row must be right without a further poll. */
+    Optional<String> openRowFault() {
+        Optional<TreeEntry> row = tab.keys.shownProperty().get().flatMap(tab.keys.treeProperty().get()::entry);
+        return row.filter(key -> !key.isDirectory() && !keyRow(key).equals(stored.keyRow(name(key.key()))))
+                .filter(_ -> tab.isNarrowed() && !tab.cluster.source().isPast())
+                .map(key -> "open row: " + keyRow(key) + ", but the keys are " + stored.versions());
+    }
+
+    private String keyRow(TreeEntry listed) {
+        TreeEntry row = tab.keys.previews().complete(listed);
+        // A lease of the past may have ended.
+        boolean hasTtl = tab.cluster.source().isPast() ? row.lease() != 0 : !row.ttlText(tab.cluster.context().clock().instant(), tab.cluster.context().texts()).isEmpty();
+        return "%s=%s %d B @%d%s".formatted(name(row.key()), row.valuePreview(), row.valueBytes(), row.modRevision(), hasTtl ? " TTL" : "");
     }
 
     private Optional<String> lineFault(TreeLine line) {
@@ -69,7 +85,7 @@ record KeysJudgement(ModelTab tab, StoredKeys stored, KeysSetup setup) {
             if (row.isDirectory()) {
                 rows.add(name + "/");
             } else if (visible.contains(row.key())) {
-                rows.add(name + "=" + tab.keys.previews().complete(row).valuePreview());
+                rows.add(keyRow(row));
             } else {
                 rows.add(stored.keyRow(name));
             }
@@ -85,7 +101,7 @@ record KeysJudgement(ModelTab tab, StoredKeys stored, KeysSetup setup) {
         boolean isRight = shown.filter(known -> switch (known.precision()) {
                     case EXACT -> known.keys() >= least && known.keys() <= count;
                     case AT_LEAST -> known.keys() <= count;
-                    case OUTDATED -> false;
+                    case OUTDATED -> tab.isNarrowed();
                 })
                 .isPresent();
         return isRight ? Optional.empty() : Optional.of("count: " + directory + " shows " + shown + ", not " + count);
@@ -104,10 +120,8 @@ record KeysJudgement(ModelTab tab, StoredKeys stored, KeysSetup setup) {
         boolean mustBeDirectory = stored.isMarker(name) || (hasRow && stored.isDirectory(name));
         boolean isRight = switch (state) {
             case EditState.Viewing(KeyRow key, var _) ->
-                !mustBeDirectory
-                        && key.value()
-                                .map(Bytes::text)
-                                .equals(Optional.ofNullable(stored.values().get(name)));
+                !mustBeDirectory && isStored(key);
+            case EditState.Editing editing -> editing.latest().filter(node -> node.value().isPresent()).map(this::isStored).orElse(!isKey || stored.isMarker(name));
             case EditState.Viewing _ when path.isOwnKey() -> stored.isMarker(name);
             case EditState.Viewing _ -> stored.isDirectory(name) || name.equals(setup.top());
             case EditState.Gone _ -> !isKey && !mustBeDirectory;
@@ -117,7 +131,14 @@ record KeysJudgement(ModelTab tab, StoredKeys stored, KeysSetup setup) {
         return isRight
                 ? Optional.empty()
                 : Optional.of("editor " + state.getClass().getSimpleName() + ": " + state + ", but the keys are "
-                        + stored.values());
+                        + stored.versions());
+    }
+
+    private boolean isStored(KeyNode key) {
+        StoredKeys.Version version = stored.versions().get(name(key.path()));
+        return version != null
+                && version.modRevision() == key.modRevision()
+                && key.value().equals(Optional.of(Bytes.of(version.value())));
     }
 
     private Optional<String> tableFault(TreePath directory) {
@@ -131,8 +152,20 @@ record KeysJudgement(ModelTab tab, StoredKeys stored, KeysSetup setup) {
         if (!tab.table.hasAllLevels()) {
             return rowsFault("table", directory);
         }
+        if (tab.table.isFrozen()) {
+            return Optional.empty();
+        }
         SortedSet<String> shown = rows(tab.table.listed());
-        return differ("all levels: " + directory, shown, stored.rowsOfAllLevels(name(directory)));
+        return differ("all levels: " + directory, shown, stored.rowsOfAllLevels(name(directory)))
+                .or(() -> tab.tableRows().stream()
+                        .filter(row -> !hasRightPath(row.key(), directory))
+                        .map(row -> "all levels path: " + row.key() + ", but the keys are " + stored.values())
+                        .findFirst());
+    }
+
+    /** The plain path of a key that is also a directory would open or delete that directory. */
+    private boolean hasRightPath(TreePath row, TreePath directory) {
+        return row.isOwnKey() == (stored.isDirectory(name(row)) || name(row).equals(name(directory)));
     }
 
     private Optional<String> searchFault() {

@@ -1,11 +1,13 @@
 package io.e3fx.app.shell.workspace;
 
+import java.nio.file.Files;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.tree.TreeLine;
 import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.client.tree.TreePath;
 import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,9 +29,9 @@ import java.util.stream.Stream;
 
 /**
  * Uses a tab at random while other clients write and the link misbehaves. Once the writes have stopped, everything that
- * the tab shows must equal the cluster, and nothing may still be loading.
+ * the tab shows must equal the cluster, and nothing may still be loading. The {@link WritesJudge} checks the tab's own writes.
  */
-final class KeysModel {
+final class KeysModel implements AutoCloseable {
     private static final int STEPS = 40;
     /** Longer than each pause after a failed read. */
     private static final Duration MAX_SETTLING = Duration.ofSeconds(40);
@@ -37,19 +39,29 @@ final class KeysModel {
     private static final Duration QUIET = Duration.ofMillis(600);
     /** A v2 watch that has missed more events than this is not resumed. */
     private static final int V2_RESUMED_EVENTS = 300;
-    /** A search lists 10,000 keys. */
-    private static final int CROWD = 10_100;
+    /** Less than a round trip. */
+    private static final Duration SLICE = Duration.ofMillis(40);
+    /** The checks between two floods that keep a watch narrowed. Its trial of all keys takes 5 s. */
+    private static final int CHECKS_PER_FLOOD = 6;
 
     private final KeysSetup setup;
     private final KeysSubject subject;
-    private final ModelTab tab;
+    private final Path folder;
+    private final OtherClients others;
+    private final WritesJudge judge;
     /** The v3 keys at each revision that has not been compacted. */
     private final NavigableMap<Long, StoredKeys> history = new TreeMap<>();
 
-    private KeysModel(KeysSetup setup, KeysSubject subject, ModelTab tab) {
+    private ModelTab tab;
+    private int textCount;
+
+    private KeysModel(KeysSetup setup, KeysSubject subject, Path folder) {
         this.setup = setup;
         this.subject = subject;
-        this.tab = tab;
+        this.folder = folder;
+        others = new OtherClients(setup, subject);
+        judge = new WritesJudge(setup);
+        tab = new ModelTab(subject.access(), subject.background(), folder);
     }
 
     /** Runs one seed. If it fails, so does this method, with the fewest of its steps that still fail. */
@@ -83,8 +95,7 @@ final class KeysModel {
     private static Optional<String> run(
             KeysSetup setup, List<KeysStep> steps, Supplier<KeysSubject> subjects, Path folder) {
         try (KeysSubject subject = subjects.get();
-                ModelTab tab = new ModelTab(subject.access(), subject.background(), folder)) {
-            KeysModel model = new KeysModel(setup, subject, tab);
+                KeysModel model = new KeysModel(setup, subject, Files.createTempDirectory(folder, "run"))) {
             // Some runs write while the tab is still connecting.
             subject.pass(Duration.ofMillis(steps.isEmpty() || steps.getLast().number() % 4 == 0 ? 0 : 900));
             for (KeysStep step : steps) {
@@ -94,6 +105,8 @@ final class KeysModel {
                 }
             }
             return model.check();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -106,14 +119,30 @@ final class KeysModel {
                 race(step);
                 return check();
             }
-            case WAIT -> subject.pass(Duration.ofMillis(10 + step.number() * 5L));
+            case CHECK_OPEN_ROW -> {
+                subject.release();
+                pass(QUIET);
+                return new KeysJudgement(tab, stored(), setup).openRowFault();
+            }
+            case WAIT -> pass(Duration.ofMillis(10 + step.number() * 5L));
             case HOLD_RESPONSE -> subject.holdResponse(step.number());
+            case HOLD_READS -> subject.holdReads();
+            case HOLD_WRITE -> subject.holdWrite();
+            case LOSE_WRITE -> subject.loseWrite(step.number() % 4 > 0);
             case RELEASE -> subject.release();
             case DROP_WATCH -> drop(aimed(step));
             case COMPACT -> compact();
+            case FLOOD -> asOtherClient(() -> others.flood(step.number() % 2 == 0 ? 300 : 4_800));
             case DISTURB_MEMBER -> subject.disturbMember(step.number());
-            case PUT, PUT_WITH_TTL, DELETE, DELETE_BELOW, REPLACE, CREATE, EXPIRE, PUT_CROWD, DELETE_MOST_OF_CROWD ->
+            case READ_FROM_LAGGING -> subject.readFromLaggingMember();
+            case RESTART -> restart();
+            case PUT, PUT_WITH_TTL, REFRESH_TTL, DELETE, DELETE_KEY, DELETE_BELOW, REPLACE, CREATE, EXPIRE, PUT_CROWD, DELETE_MOST_OF_CROWD ->
                 write(aimed(step));
+            case TYPE, MERGE, SAVE, SAVE_ALL, DISCARD, NEW_KEY, RENAME, DELETE_SHOWN, UNDO -> {
+                observe();
+                textCount++;
+                new ModelWrites(tab, judge, setup).take(step, "t" + textCount);
+            }
             default -> use(step);
         }
         subject.pass(Duration.ZERO);
@@ -123,7 +152,7 @@ final class KeysModel {
     private void race(KeysStep step) {
         Random random = new Random(step.toString().hashCode());
         use(step.as(KeysStep.Kind.CLICK, step.key()));
-        subject.pass(Duration.ofMillis(random.nextInt(5) * 55L));
+        pass(Duration.ofMillis(random.nextInt(5) * 55L));
         List<KeysStep.Kind> kinds = List.of(KeysStep.Kind.PUT, KeysStep.Kind.DELETE_BELOW);
         String below = random.nextInt(3) == 0 ? setup.separator() + "a" : "";
         String key = shown().isEmpty() || setup == KeysSetup.V3_CROWDED ? step.key() : shown() + below;
@@ -161,81 +190,61 @@ final class KeysModel {
             IntStream.rangeClosed(0, V2_RESUMED_EVENTS).forEach(_ -> subject.putHiddenV2Key());
         } else if (history.size() > 1) {
             tab.cluster.readLive();
+            observe();
             subject.compact();
-            history.headMap(history.lastKey()).clear();
+            history.headMap(subject.revision()).clear();
         }
     }
 
     private void write(KeysStep step) {
+        if (setup.isV2() && step.kind() == KeysStep.Kind.EXPIRE) {
+            pass(Duration.ofSeconds(1));
+        } else {
+            asOtherClient(() -> others.write(step));
+        }
+    }
+
+    private void asOtherClient(Runnable write) {
+        observe();
+        write.run();
+        judge.afterOtherClient(stored());
+    }
+
+    /** Shows the judge what the tab has written. */
+    private void observe() {
+        judge.afterTab(stored());
+    }
+
+    private StoredKeys stored() {
         if (setup.isV2()) {
-            writeV2(step);
-            return;
+            return others.stored();
         }
-        String key = step.key();
-        String separator = setup.separator();
-        Map<String, String> put = Map.of(key, step.value());
-        switch (step.kind()) {
-            case PUT -> subject.commit(put, false, List.of());
-            case PUT_WITH_TTL -> subject.commit(put, true, List.of());
-            case DELETE -> subject.commit(Map.of(), false, List.of(existingKey(step)));
-            case DELETE_BELOW -> subject.deleteRange(key + separator, key + separator + "~");
-            case REPLACE ->
-                subject.commit(
-                        put,
-                        false,
-                        Stream.of(existingKey(step))
-                                .filter(other -> !other.equals(key))
-                                .toList());
-            case CREATE -> subject.commit(Map.of(key, step.value(), key + step.otherKey(), "x"), false, List.of());
-            case EXPIRE -> subject.expireLease();
-            case PUT_CROWD -> putCrowd();
-            case DELETE_MOST_OF_CROWD -> deleteMostOfCrowd();
-            default -> throw new IllegalArgumentException(step.toString());
+        // On real etcd, a write of the tab can arrive between two requests.
+        for (long revision = subject.revision(); !history.containsKey(revision); revision = subject.revision()) {
+            StoredKeys keys = others.stored();
+            if (subject.revision() == revision) {
+                history.put(revision, keys);
+            }
         }
-        history.put(subject.revision(), stored());
+        return history.lastEntry().getValue();
     }
 
-    private void putCrowd() {
-        if (!subject.keys().containsKey(crowdKey(0))) {
-            Map<String, String> puts = new TreeMap<>();
-            IntStream.range(0, CROWD).forEach(i -> puts.put(crowdKey(i), "z"));
-            subject.commit(puts, false, List.of());
+    /** Only a task can write one key twice without a step in between, so the judge then looks more often. */
+    private void pass(Duration time) {
+        Duration left = time;
+        for (; tab.hasTask() && left.compareTo(SLICE) > 0; left = left.minus(SLICE)) {
+            subject.pass(SLICE);
+            observe();
         }
+        subject.pass(left);
     }
 
-    private void deleteMostOfCrowd() {
-        for (int end = 1_005; end < CROWD; end += 1_005) {
-            subject.pass(Duration.ofMillis(300));
-            subject.deleteRange(crowdKey(0), crowdKey(end));
-        }
-    }
-
-    private static String crowdKey(int number) {
-        return "/c/ab" + (100_000 + number);
-    }
-
-    private String existingKey(KeysStep step) {
-        List<String> keys = List.copyOf((setup.isV2() ? stored().values() : subject.keys()).keySet());
-        return keys.isEmpty() ? step.otherKey() : keys.get(step.number() % keys.size());
-    }
-
-    /** v2 rejects many of these, such as a put below a key. */
-    private void writeV2(KeysStep step) {
-        String target = "/v2/keys" + step.key();
-        // A v2 connection cannot start at a key.
-        String form = step.key().equals(setup.top())
-                ? "dir=true"
-                : "value=" + step.value().replace("+", "%2B");
-        switch (step.kind()) {
-            case PUT -> subject.http("PUT", target, form);
-            case PUT_WITH_TTL -> subject.http("PUT", target, form + "&ttl=1");
-            case DELETE -> subject.http("DELETE", "/v2/keys" + existingKey(step), "");
-            case DELETE_BELOW -> subject.http("DELETE", target + "?recursive=true", "");
-            case REPLACE -> subject.http("PUT", "/v2/keys" + existingKey(step), "dir=true");
-            case CREATE -> subject.http("PUT", target, "dir=true");
-            case EXPIRE -> subject.pass(Duration.ofSeconds(1));
-            default -> throw new IllegalArgumentException(step.toString());
-        }
+    private void restart() {
+        tab.quit();
+        do {
+            pass(QUIET);
+        } while (tab.isOpen());
+        tab = new ModelTab(subject.access(), subject.background(), folder);
     }
 
     private void use(KeysStep step) {
@@ -251,6 +260,8 @@ final class KeysModel {
             }
             case COLLAPSE -> keys.close(line.key());
             case GO_TO -> keys.reveal(setup.path(setup.top() + step.key()));
+            case OPEN -> keys.reveal(tab.cluster.rowOf(setup.path(step.key()).key()));
+            case SWITCH_TAB -> switchTab(step.number());
             case SEARCH_NAMES -> tab.search.search(step.number() % 2 == 0 ? "a" : "b", false);
             case SEARCH_PATH -> tab.search.search(setup.top() + step.key(), false);
             case SEARCH_VALUES -> tab.search.search("y", true);
@@ -262,6 +273,13 @@ final class KeysModel {
             case HIDE -> tab.cluster.setHidden(true);
             case SHOW -> tab.cluster.setHidden(false);
             default -> throw new IllegalArgumentException(step.toString());
+        }
+    }
+
+    private void switchTab(int number) {
+        List<TreePath> open = List.copyOf(tab.cluster.tabs().paths());
+        if (!open.isEmpty()) {
+            tab.cluster.tabs().show(open.get(number % open.size()));
         }
     }
 
@@ -287,27 +305,23 @@ final class KeysModel {
         tab.cluster.setHidden(false);
         Optional<String> fault = Optional.empty();
         int timesRight = 0;
-        for (long i = MAX_SETTLING.dividedBy(QUIET); i > 0 && timesRight < 2; i--) {
-            subject.pass(QUIET);
-            StoredKeys shown =
-                    tab.cluster.source() instanceof KeySource.Past past ? history.get(past.revision()) : stored();
-            fault = new KeysJudgement(tab, shown, setup).firstFault();
+        for (long i = 1; i <= MAX_SETTLING.dividedBy(QUIET) && timesRight < 2; i++) {
+            // The return to a watch on all keys reloads the tab, which would hide a fault of the narrowed one.
+            if (i % CHECKS_PER_FLOOD == 0 && tab.isNarrowed()) {
+                asOtherClient(() -> others.flood(1_200));
+            }
+            pass(QUIET);
+            StoredKeys now = stored();
+            judge.afterTab(now);
+            StoredKeys shown = tab.cluster.source() instanceof KeySource.Past past ? history.get(past.revision()) : now;
+            fault = judge.firstFault(tab.drafts()).or(new KeysJudgement(tab, shown, setup)::firstFault);
             timesRight = fault.isEmpty() ? timesRight + 1 : 0;
         }
         return fault;
     }
 
-    private StoredKeys stored() {
-        if (setup.isV2()) {
-            String body = subject.http("GET", "/v2/keys/?recursive=true&quorum=true", "");
-            try {
-                return StoredKeys.ofV2(JsonObject.parse(body).object("node"));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        SortedMap<String, String> keys = subject.keys();
-        keys.keySet().removeIf(key -> !setup.mayRead(key));
-        return new StoredKeys(keys, Set.of(), setup.separator());
+    @Override
+    public void close() {
+        tab.close();
     }
 }

@@ -1,5 +1,8 @@
 package io.e3fx.app.shell.workspace;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import java.util.stream.LongStream;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,9 +30,9 @@ class KeysModelTest {
         verify(setup, 101, setup == KeysSetup.V3_CROWDED ? 3 : 25);
     }
 
+    /** A long run reports each seed that fails. */
     private void verify(KeysSetup setup, long first, long count) {
-        for (long seed = first; seed < first + count; seed++) {
-            KeysModel.verify(setup, seed, () -> new KitKeysSubject(setup), folder);
-        }
+        assertAll(LongStream.range(first, first + count)
+                .mapToObj(seed -> () -> KeysModel.verify(setup, seed, () -> new KitKeysSubject(setup), folder)));
     }
 }

@@ -17,7 +17,11 @@ record KeysStep(Kind kind, String key, String otherKey, String value, int number
     enum Kind {
         PUT(18),
         PUT_WITH_TTL(3),
+        /** In v2, a TTL is extended without an event. */
+        REFRESH_TTL(0),
+        /** Deletes the key that the number selects. */
         DELETE(10),
+        DELETE_KEY(1),
         DELETE_BELOW(6),
         /** In v3, a transaction that puts one key and deletes another. In v2, a directory replaces the key. */
         REPLACE(4),
@@ -30,6 +34,9 @@ record KeysStep(Kind kind, String key, String otherKey, String value, int number
         CLICK(16),
         COLLAPSE(2),
         GO_TO(3),
+        /** Opens the key, even if a directory has its name. */
+        OPEN(6),
+        SWITCH_TAB(3),
         SEARCH_NAMES(3),
         SEARCH_PATH(1),
         SEARCH_VALUES(1),
@@ -41,15 +48,34 @@ record KeysStep(Kind kind, String key, String otherKey, String value, int number
         HIDE(1),
         SHOW(1),
 
+        TYPE(10),
+        MERGE(2),
+        /** Saves, overwrites or recreates. */
+        SAVE(7),
+        SAVE_ALL(1),
+        DISCARD(1),
+        NEW_KEY(2),
+        RENAME(2),
+        DELETE_SHOWN(2),
+        UNDO(2),
+        RESTART(1),
+
         /** The user clicks a row, another client soon writes at or below it, and the tab is checked. */
         RACE(5),
 
         WAIT(14),
         HOLD_RESPONSE(5),
+        HOLD_READS(1),
+        HOLD_WRITE(2),
+        LOSE_WRITE(2),
         RELEASE(3),
         DROP_WATCH(3),
         COMPACT(3),
+        /** Narrows the v3 watch if the number is odd, or the tab is hidden. */
+        FLOOD(1),
         DISTURB_MEMBER(2),
+        READ_FROM_LAGGING(0),
+        CHECK_OPEN_ROW(0),
         /** Ends all faults, and compares the tab with the cluster. */
         CHECK(1);
 
@@ -60,12 +86,12 @@ record KeysStep(Kind kind, String key, String otherKey, String value, int number
         }
 
         private int weight(KeysSetup setup) {
-            boolean isCrowdStep = weight == 0 || this == SEARCH_NAMES;
+            boolean isCrowdStep = this == PUT_CROWD || this == DELETE_MOST_OF_CROWD || this == SEARCH_NAMES;
             return setup == KeysSetup.V3_CROWDED && isCrowdStep ? 8 : weight;
         }
     }
 
-    /** Returns a few puts, followed by random steps. */
+    /** Returns a few puts, followed by random steps with a {@link KeysStory} among them. */
     static List<KeysStep> random(KeysSetup setup, long seed, int count) {
         Random random = new Random(seed * 7919 + setup.ordinal());
         List<Kind> kinds = Stream.of(Kind.values())
@@ -78,6 +104,8 @@ record KeysStep(Kind kind, String key, String otherKey, String value, int number
             String value = isMarker ? KeysSetup.MARKER : "xy".charAt(random.nextInt(2)) + String.valueOf(i);
             steps.add(new KeysStep(kind, name(setup, random), name(setup, random), value, random.nextInt(60)));
         }
+        String key = setup.top() + name(setup, random);
+        steps.addAll(3 + random.nextInt(count - 3), KeysStory.of(setup, seed).steps(setup, key, random));
         return steps;
     }
 

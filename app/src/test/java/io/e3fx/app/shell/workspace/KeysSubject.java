@@ -25,8 +25,8 @@ interface KeysSubject extends AutoCloseable {
     /** Ends the lease that the leased v3 keys share. */
     void expireLease();
 
-    /** The v3 keys and their values. */
-    SortedMap<String, String> keys();
+    /** The v3 keys and their versions. */
+    SortedMap<String, StoredKeys.Version> keys();
 
     long revision();
 
@@ -41,6 +41,15 @@ interface KeysSubject extends AutoCloseable {
     /** Makes a response late, until {@link #release}. The number says how many may pass before it. */
     void holdResponse(int number);
 
+    /** Makes the responses to all reads late, until {@link #release}. */
+    void holdReads();
+
+    /** Makes the response to the next write late, until {@link #release}. */
+    void holdWrite();
+
+    /** Breaks the connection of the next write, before or after the member applies it. */
+    void loseWrite(boolean isApplied);
+
     void release();
 
     /** Breaks the tab's connections. It may reconnect once time passes. */
@@ -48,6 +57,9 @@ interface KeysSubject extends AutoCloseable {
 
     /** Kills a member or makes it lag, unless the cluster would lose its quorum. */
     void disturbMember(int number);
+
+    /** Makes the reads go to a member that lags, while the watch stays current, until {@link #heal}. */
+    void readFromLaggingMember();
 
     void heal();
 

@@ -1,5 +1,8 @@
 package io.e3fx.app.shell.workspace;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import io.e3fx.testkit.SentRequest;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
@@ -31,7 +34,8 @@ final class KitKeysSubject implements KeysSubject {
     private final TestCluster cluster;
     private final ConnectionSettings access;
     private final Background background;
-    private final List<Hold> holds = new ArrayList<>();
+    private final List<Runnable> holds = new ArrayList<>();
+    private volatile boolean readsLag;
     private long lease;
 
     KitKeysSubject(KeysSetup setup) {
@@ -94,9 +98,9 @@ final class KitKeysSubject implements KeysSubject {
     }
 
     @Override
-    public SortedMap<String, String> keys() {
-        SortedMap<String, String> keys = new TreeMap<>();
-        cluster.entries().forEach(entry -> keys.put(text(entry.key()), text(entry.value())));
+    public SortedMap<String, StoredKeys.Version> keys() {
+        SortedMap<String, StoredKeys.Version> keys = new TreeMap<>();
+        cluster.entries().forEach(entry -> keys.put(text(entry.key()), new StoredKeys.Version(text(entry.value()), entry.modRevision(), entry.lease() != 0)));
         return keys;
     }
 
@@ -127,15 +131,47 @@ final class KitKeysSubject implements KeysSubject {
     @Override
     public void holdResponse(int number) {
         AtomicInteger before = new AtomicInteger(number % 4);
-        Hold hold = cluster.traffic().holdNextResponse(request -> request.isRead() && before.getAndDecrement() <= 0);
-        holds.add(hold);
+        hold(request -> request.isRead() && before.getAndDecrement() <= 0);
+    }
+
+    @Override
+    public void holdReads() {
+        // More than a step causes.
+        for (int i = 0; i < 12; i++) {
+            hold(SentRequest::isRead);
+        }
+    }
+
+    @Override
+    public void holdWrite() {
+        hold(SentRequest::isWrite);
+    }
+
+    @Override
+    public void loseWrite(boolean isApplied) {
+        if (isApplied) {
+            cluster.traffic().dropNextResponse(SentRequest::isWrite);
+        } else {
+            cluster.traffic().dropNextRequest(SentRequest::isWrite);
+        }
+    }
+
+    private void hold(Predicate<SentRequest> filter) {
+        // A hold that was released unused must not take a response from a later one.
+        AtomicBoolean isArmed = new AtomicBoolean(true);
+        Hold hold = cluster.traffic().holdNextResponse(request -> isArmed.get() && filter.test(request));
+        Runnable release = () -> {
+            isArmed.set(false);
+            hold.release();
+        };
+        holds.add(release);
         // The response is late, not lost. A listing that times out shows its error until the user retries.
-        kit.clock().schedule(Duration.ofSeconds(5), hold::release);
+        kit.clock().schedule(Duration.ofSeconds(5), release);
     }
 
     @Override
     public void release() {
-        holds.forEach(Hold::release);
+        holds.forEach(Runnable::run);
         holds.clear();
     }
 
@@ -160,7 +196,23 @@ final class KitKeysSubject implements KeysSubject {
     }
 
     @Override
+    public void readFromLaggingMember() {
+        if (cluster.members().size() == 1) {
+            return;
+        }
+        heal();
+        TestMember first = cluster.members().getFirst();
+        cluster.changeLeader(first);
+        cluster.members().stream().skip(1).forEach(TestMember::lag);
+        readsLag = true;
+        for (int i = 0; i < 40; i++) {
+            cluster.traffic().refuseNext(request -> readsLag && request.isRead() && request.member().equals(first) && !request.target().contains("quorum"));
+        }
+    }
+
+    @Override
     public void heal() {
+        readsLag = false;
         cluster.members().forEach(TestMember::start);
         cluster.members().forEach(TestMember::heal);
     }

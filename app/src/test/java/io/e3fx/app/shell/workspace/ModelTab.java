@@ -1,5 +1,13 @@
 package io.e3fx.app.shell.workspace;
 
+import java.util.function.Consumer;
+import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.client.Retries;
+import io.e3fx.app.session.connection.Ownership;
+import io.e3fx.app.keys.drafts.Draft;
+import io.e3fx.app.keys.editor.ModelDrafts;
+import io.e3fx.app.keys.editor.Drafts;
+import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.cluster.timeline.TimelineViewModel;
 import io.e3fx.app.keys.search.ModelSearch;
@@ -31,7 +39,7 @@ import java.util.stream.Stream;
  * A tab with its real session, watch and view-models. In place of the views, it asks for all rows and previews.
  * Confined to the thread that runs the mailbox.
  */
-final class ModelTab implements AutoCloseable {
+final class ModelTab implements Drafts.Listener, AutoCloseable {
     private static final Texts TEXTS = Texts.load();
     /** More rows do not fit on a screen. */
     private static final int MAX_VISIBLE_ROWS = 60;
@@ -43,6 +51,10 @@ final class ModelTab implements AutoCloseable {
     final ModelSearch search;
 
     private final Keyspaces keyspaces;
+    private final Drafts drafts;
+    private final Drafts.Membership membership;
+    private int previewCount;
+    private boolean isOpen = true;
 
     ModelTab(ConnectionSettings access, Background background, Path folder) {
         PageContext context = new PageContext(
@@ -50,8 +62,8 @@ final class ModelTab implements AutoCloseable {
                 TEXTS,
                 new FailureMessages(TEXTS),
                 access.environment(),
-                new JournalFolder(folder),
-                new ChangeLogs(folder, Runnable::run),
+                new JournalFolder(folder.resolve("journal")),
+                new ChangeLogs(folder.resolve("changes"), Runnable::run),
                 new ValueChoices());
         keyspaces = new Keyspaces(_ -> {}, context.clock());
         keyspaces.show(access.api());
@@ -71,6 +83,8 @@ final class ModelTab implements AutoCloseable {
         page.contentProperty().subscribe((_, _) -> redraw());
         page.start();
         keys.counts().setActive(true);
+        drafts = new Drafts(folder.resolve("drafts"), background);
+        membership = drafts.join("model", "model", Ownership.LOCAL, cluster.editor(), this);
         cluster.start();
     }
 
@@ -106,8 +120,56 @@ final class ModelTab implements AutoCloseable {
                 .toList();
     }
 
+    List<Draft> drafts() {
+        return ModelDrafts.of(cluster.editor());
+    }
+
+    /** Reads a preview, and passes it on if the user confirms it. */
+    void startTask(Retries.Call<Optional<Plan>> preview, Consumer<Plan> confirmed) {
+        previewCount++;
+        cluster.context().background().poll(preview, () -> previewCount--, plan -> plan.ifPresent(isOpen ? confirmed : Plan::close), _ -> {});
+    }
+
+    boolean hasTask() {
+        return previewCount > 0 || cluster.tasks().runningCountProperty().get() > 0;
+    }
+
+    boolean isNarrowed() {
+        return cluster.statusProperty().get().state() == ConnectionStatus.State.NARROWED;
+    }
+
+    boolean isOpen() {
+        return isOpen;
+    }
+
+    /** Quits as the app does, once the drafts are stored. */
+    void quit() {
+        drafts.flush(_ -> close());
+    }
+
+    @Override
+    public void restored(List<TreePath> paths) {}
+
+    @Override
+    public void unclaimed(List<Draft> others) {}
+
+    @Override
+    public void corrupt(int count) {
+        throw new AssertionError(count + " corrupt drafts");
+    }
+
+    @Override
+    public void warn(Drafts.StorageError error) {
+        throw new AssertionError(error);
+    }
+
     @Override
     public void close() {
+        if (!isOpen) {
+            return;
+        }
+        isOpen = false;
+        membership.unsubscribe();
         page.close();
         keyspaces.close();
         cluster.close();

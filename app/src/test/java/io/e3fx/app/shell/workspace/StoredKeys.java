@@ -1,5 +1,6 @@
 package io.e3fx.app.shell.workspace;
 
+import java.util.Map;
 import io.e3fx.json.JsonObject;
 import java.util.Set;
 import java.util.SortedMap;
@@ -14,10 +15,24 @@ import java.util.stream.Stream;
  * @param values the keys that the user may read
  * @param v2Directories the directories that v2 stores
  */
-record StoredKeys(SortedMap<String, String> values, Set<String> v2Directories, String separator) {
+record StoredKeys(
+        SortedMap<String, String> values, Map<String, Version> versions, Set<String> v2Directories, String separator) {
+    record Version(String value, long modRevision, boolean hasTtl) {
+        /** The cells of the key's row: its value, size, revision and TTL. */
+        String cells() {
+            return "%s %d B @%d%s".formatted(value, value.length(), modRevision, hasTtl ? " TTL" : "");
+        }
+    }
+
+    static StoredKeys ofV3(SortedMap<String, Version> versions, String separator) {
+        SortedMap<String, String> values = new TreeMap<>();
+        versions.forEach((key, version) -> values.put(key, version.value()));
+        return new StoredKeys(values, versions, Set.of(), separator);
+    }
+
     /** Converts v2's response to a recursive read of the root. */
     static StoredKeys ofV2(JsonObject root) {
-        StoredKeys keys = new StoredKeys(new TreeMap<>(), new TreeSet<>(), "/");
+        StoredKeys keys = new StoredKeys(new TreeMap<>(), new TreeMap<>(), new TreeSet<>(), "/");
         keys.addChildren(root);
         return keys;
     }
@@ -29,6 +44,7 @@ record StoredKeys(SortedMap<String, String> values, Set<String> v2Directories, S
                 addChildren(node);
             } else {
                 values.put(node.text("key"), node.text("value"));
+                versions.put(node.text("key"), new Version(node.text("value"), node.number("modifiedIndex"), node.fields().containsKey("expiration")));
             }
         }
     }
@@ -64,7 +80,7 @@ record StoredKeys(SortedMap<String, String> values, Set<String> v2Directories, S
         return name.substring(0, name.lastIndexOf(separator));
     }
 
-    /** A directory's rows: {@code name/} for a directory, and {@code name=value} for a key. Its own key is one of them. */
+    /** A directory's rows: {@code name/} for a directory, and {@code name=cells} for a key. Its own key is one of them. */
     SortedSet<String> rows(String directory) {
         SortedSet<String> rows = new TreeSet<>();
         for (String name : names(directory)) {
@@ -90,27 +106,25 @@ record StoredKeys(SortedMap<String, String> values, Set<String> v2Directories, S
     }
 
     String keyRow(String key) {
-        return key + "=" + values.get(key);
+        return key + "=" + (versions.containsKey(key) ? versions.get(key).cells() : "");
     }
 
     int count(String directory) {
         return below(directory).size() + (values.containsKey(directory) ? 1 : 0);
     }
 
-    /** The names that a search finds, with a slash after those of directories. A marker is found as the key that it is. */
+    /** The names that a search finds, with a slash after those of directories. A marker is found as its directory. */
     SortedSet<String> matches(String directory, String text, boolean isInValues) {
         SortedSet<String> matches = new TreeSet<>();
         for (String name : names(directory)) {
             boolean isInName = text.startsWith(separator)
                     ? name.startsWith(text)
                     : name.substring(name.lastIndexOf(separator) + 1).contains(text);
-            boolean isKey = values.containsKey(name);
+            boolean isKey = values.containsKey(name) && !isMarker(name);
             if (isKey && (isInValues ? values.get(name).contains(text) : isInName)) {
                 matches.add(name);
             }
-            if (isInName
-                    && !isInValues
-                    && (v2Directories.contains(name) || !below(name).isEmpty())) {
+            if (isInName && !isInValues && isDirectory(name)) {
                 matches.add(name + "/");
             }
         }

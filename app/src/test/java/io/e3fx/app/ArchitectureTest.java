@@ -72,17 +72,18 @@ class ArchitectureTest {
             format:
             keys.browser: keys.tree ui
             keys.drafts: format session.. ui.diff
-            keys.editor: format keys.drafts page session.. ui ui.diff ui.text ui.value v2
+            keys.editor: format keys.drafts keys.live page session.. ui ui.diff ui.text ui.value v2
             keys.events: keys.tree keys.changes page session.. ui ui.diff ui.value
             keys.history: keys.editor keys.operations keys.tree page session.. ui ui.diff ui.value
             keys.importexport: copyas paste format keys.editor keys.operations keys.tree keys.changes page session.. ui ui.diff \
                 ui.value
+            keys.live: session.. ui
             keys.operations: copyas format keys.browser keys.editor keys.tree keys.changes page session.. ui ui.diff \
                 ui.value v2
-            keys.search: format keys.browser keys.drafts keys.editor keys.operations keys.tree page session.. ui ui.text \
+            keys.search: format keys.live keys.browser keys.drafts keys.editor keys.operations keys.tree page session.. ui ui.text \
                 ui.value
             keys.tabs: keys.drafts keys.editor keys.tree page session.connection ui ui.diff
-            keys.tree: format page session.. ui
+            keys.tree: format keys.live page session.. ui
             keys.changes: copyas format keys.editor keys.tree page session.. ui ui.diff
             local: cluster.members connect.snapshot local.experiments page session.changes session.connection ui
             local.experiments: cluster.timeline page session.changes ui
@@ -107,7 +108,7 @@ class ArchitectureTest {
                 cluster.timeline cluster.usage connect.snapshot console keys.browser keys.editor keys.events \
                 keys.history keys.importexport keys.operations keys.search keys.tabs keys.tree keys.changes local \
                 cluster.activity local.experiments local.logs cluster.clients page session.. shell.settings ssh ui \
-                ui.diff ui.text ui.value format
+                ui.diff ui.text ui.value format keys.live
             ssh:
             ui: session.changes session.connection
             ui.diff: format ui ui.text

@@ -2,6 +2,7 @@ package io.e3fx.app.awkward;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.RowPreviews;
 import io.e3fx.app.keys.tree.TreeEntry;
@@ -43,7 +44,10 @@ final class RowFeatures {
         this.cell = cell;
         Background background = new Background(cell.clock().executor("rows"), new FxMailbox(cell.clock(), events::add));
         tree = new KeyTreeViewModel(
-                TreePath.ROOT, Optional.empty(), cell.session().keys(), background, EtcdException::toString);
+                TreePath.ROOT,
+                Optional.empty(),
+                new LiveReads(cell.session().keys(), background),
+                EtcdException::toString);
     }
 
     void directoryCounts() {
@@ -109,7 +113,7 @@ final class RowFeatures {
                                 nanos -> Optional.ofNullable(events.poll(nanos, TimeUnit.NANOSECONDS)))
                         .ifPresent(Runnable::run);
             } else {
-                tree.tick(now);
+                tree.live().tick(now);
                 nextTick = now.plus(TICK);
             }
         }

@@ -6,6 +6,7 @@ import io.e3fx.app.Etcdctl;
 import io.e3fx.app.Goal;
 import io.e3fx.app.GoalChecks;
 import io.e3fx.app.RealEtcd;
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.keys.tree.DirectoryTableViewModel;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
@@ -56,8 +57,8 @@ class DirectorySortBenchmark {
         try (V3Client client = new V3Client(Endpoint.parseList(etcd.url()), ClientOptions.defaults())) {
             fill(client.keys());
             Background background = new Background(executor, new FxMailbox(Scheduler.SYSTEM, mailbox::add));
-            KeyTreeViewModel tree =
-                    new KeyTreeViewModel(TreePath.ROOT, Optional.empty(), client.keys(), background, Object::toString);
+            KeyTreeViewModel tree = new KeyTreeViewModel(
+                    TreePath.ROOT, Optional.empty(), new LiveReads(client.keys(), background), Object::toString);
             tree.open(DIRECTORY);
             while (tree.loader().status(DIRECTORY).isPresent()) {
                 mailbox.take().run();
@@ -79,7 +80,7 @@ class DirectorySortBenchmark {
     }
 
     private long sortMillis(KeyTreeViewModel tree, Background background) throws InterruptedException {
-        try (var table = new DirectoryTableViewModel(tree, new SimpleObjectProperty<>(Browsing.NONE), background)) {
+        try (var table = new DirectoryTableViewModel(tree, new SimpleObjectProperty<>(Browsing.NONE))) {
             table.show(DIRECTORY);
             table.toggleField("limits.seats");
             long startedAt = System.nanoTime();

@@ -17,6 +17,7 @@ import io.e3fx.app.keys.browser.LinesPane;
 import io.e3fx.app.keys.events.EventsTool;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.TreeEntry;
+import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.ui.FxExtension;
@@ -138,7 +139,10 @@ class WindowBenchmark {
         TreePath big = TreePath.of("/big");
         Runnable forget = () -> {
             tree.close(big);
-            tree.startOver(driver.workspace().cluster().access(), false);
+            // Leaving a past revision discards all rows.
+            KeySource current = tree.live().source();
+            tree.live().readFrom(new KeySource.Past(0, current.keys()));
+            tree.live().readFrom(current);
         };
 
         TextField find = driver.robot().lookup("#search-words").query();

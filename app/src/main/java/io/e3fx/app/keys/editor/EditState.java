@@ -101,6 +101,11 @@ public sealed interface EditState extends ShownEditor.State {
             this(base, draft, theirs, draft);
         }
 
+        /** Whether a read has missed the key, which does not tell whether that was before or after this save. */
+        boolean mayBeRemovedSince() {
+            return theirs instanceof Theirs.Removed removed && removed.modRevision() == 0;
+        }
+
         @Override
         public Busy withAhead(Bytes typed) {
             return new Saving(base, draft, theirs, typed);

@@ -100,7 +100,9 @@ final class EditTransitions {
             case Editing editing -> withTheirs(editing.base(), editing.draft(), node, editing.note());
             case Comparing comparing -> compared(comparing, node);
             case Resolving resolving -> resolved(resolving, node);
-            case Saving _, Nothing _ -> state;
+            // After a gap in the watch, only this read can tell that the save's response will be outdated.
+            case Saving _ -> serverChanged(state, node);
+            case Nothing _ -> state;
         };
     }
 
@@ -180,7 +182,7 @@ final class EditTransitions {
             case Comparing comparing -> new Editing(comparing.base(), comparing.draft(), GONE, new Note.Conflict());
             case Resolving resolving ->
                 new Editing(resolving.base(), resolving.draft(), GONE, new Note.Unknown(resolving.details()));
-            case Saving _ -> state;
+            case Saving saving -> new Saving(saving.base(), saving.draft(), GONE);
         };
     }
 
@@ -331,10 +333,10 @@ final class EditTransitions {
             // What was typed meanwhile is based on the saved value, so it must not overwrite the later one unasked.
             return hasTyped ? withTheirs(asBase(node), saving.ahead(), later, NONE) : new Viewing(later);
         }
-        if (hasTyped
-                && saving.theirs() instanceof Theirs.Removed removed
-                && removed.modRevision() > node.modRevision()) {
-            return new Editing(asBase(node), saving.ahead(), removed, NONE);
+        if (saving.theirs() instanceof Theirs.Removed removed && removed.modRevision() > node.modRevision()) {
+            return hasTyped
+                    ? new Editing(asBase(node), saving.ahead(), removed, NONE)
+                    : new Gone(node.path(), removed.how(), removed.modRevision());
         }
         return new Viewing(node);
     }

@@ -2,11 +2,12 @@ package io.e3fx.app.keys.editor;
 
 import io.e3fx.app.keys.editor.EditState.Input;
 import io.e3fx.app.keys.editor.EditState.Theirs.Removal;
-import io.e3fx.app.session.EventOrder;
-import io.e3fx.app.session.KeySource;
+import io.e3fx.app.keys.live.Follower;
+import io.e3fx.app.keys.live.LiveReads;
+import io.e3fx.app.keys.live.Read;
+import io.e3fx.app.keys.live.Reads;
 import io.e3fx.app.session.members.WatchUpdate;
-import io.e3fx.app.ui.Background;
-import io.e3fx.client.Retries;
+import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
@@ -18,57 +19,62 @@ import io.e3fx.client.tree.Markers;
 import io.e3fx.client.tree.TreePath;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Gives the editor what the cluster has: the responses to its reads and the watch's events, in order. Confined to the FX thread. */
-final class EditorReads {
+final class EditorReads implements Follower {
     private final EditorViewModel editor;
-    private final KeyAccess live;
-    private final Background background;
+    private final LiveReads live;
     private final EditorViewModel.Directories directories;
-    private final EventOrder<Event> order = new EventOrder<>(0, event -> event);
-    private KeyAccess displayed;
-    private boolean isCheckingDirectory;
+    private final Reads shown;
+    private final Reads directoryChecks;
+    private final Reads underDrafts;
 
-    EditorReads(
-            EditorViewModel editor, KeyAccess live, Background background, EditorViewModel.Directories directories) {
+    EditorReads(EditorViewModel editor, LiveReads live, EditorViewModel.Directories directories) {
         this.editor = editor;
         this.live = live;
-        this.background = background;
         this.directories = directories;
-        displayed = live;
+        shown = live.reads(Reads.Kind.SHOWN);
+        directoryChecks = live.reads(Reads.Kind.SHOWN);
+        underDrafts = live.reads(Reads.Kind.CURRENT);
     }
 
-    /** Discards the reads of the previous source. */
-    void setSource(KeySource source) {
-        displayed = source.keys();
-        order.skipTo(0);
+    @Override
+    public boolean holdsCurrentKeys() {
+        return true;
     }
 
-    /** Applies a watch update to the keys that the editor holds. */
-    void accept(WatchUpdate update, Set<TreePath> keys) {
-        switch (update) {
-            case WatchUpdate.Changed(Event event) -> {
-                var _ = order.add(event);
-                List.copyOf(keys).forEach(key -> apply(key, event));
-            }
-            case WatchUpdate.Reload(long revision) -> {
-                order.skipTo(revision);
-                editor.reload();
-            }
-            case WatchUpdate.Narrowed narrowed -> reloadIfUnwatched(narrowed);
-            case WatchUpdate.CatchingUp _, WatchUpdate.Live _, WatchUpdate.Stale _ -> {}
+    @Override
+    public void changed(List<Event> events) {
+        events.forEach(event -> editor.heldKeys().forEach(key -> apply(key, event)));
+    }
+
+    @Override
+    public void reload(Cause cause) {
+        if (cause == Cause.OTHER_SOURCE || cause == Cause.OTHER_REVISION) {
+            shown.cancelAll();
+            directoryChecks.cancelAll();
+            editor.showOtherSource(live.source().isPast());
+        } else if (cause == Cause.REFRESH || !editor.isPast()) {
+            editor.reload();
         }
     }
 
+    @Override
+    public void recover() {
+        editor.recover();
+    }
+
     /** Reloads a directory, whose contents a narrowed watch does not cover, or a key that changes too fast for it. */
-    private void reloadIfUnwatched(WatchUpdate.Narrowed narrowed) {
+    @Override
+    public void watchChanged(WatchUpdate update) {
+        if (!(update instanceof WatchUpdate.Narrowed narrowed) || editor.isPast()) {
+            return;
+        }
         boolean isDropped = state().path()
                 .filter(path -> narrowed.dropped().contains(KeyRange.of(path.key())))
                 .isPresent();
-        if (!editor.isPast() && (shownDirectory(state()).isPresent() || isDropped)) {
+        if (shownDirectory(state()).isPresent() || isDropped) {
             editor.reload();
         }
     }
@@ -101,7 +107,7 @@ final class EditorReads {
     }
 
     private boolean isFlat() {
-        return live.revisions().isPresent();
+        return live.current().revisions().isPresent();
     }
 
     private EditState state() {
@@ -114,12 +120,9 @@ final class EditorReads {
 
     /** Reads what has become of the shown directory, if the tree no longer has it. */
     void checkShownDirectory() {
-        Optional<TreePath> lost = shownDirectory(state())
-                .filter(path -> directories.known(path).isEmpty() && !directories.isRequested(path));
-        if (lost.isPresent() && !isCheckingDirectory) {
-            isCheckingDirectory = true;
-            readDisplayed(lost.get(), Optional.of(Removal.DELETED), () -> isCheckingDirectory = false);
-        }
+        shownDirectory(state())
+                .filter(path -> directories.known(path).isEmpty() && !directories.isRequested(path))
+                .ifPresent(lost -> directoryChecks.add(ofShown(lost, directoryChecks, Optional.of(Removal.DELETED))));
     }
 
     /** Reads the shown path. A directory is taken from the tree if possible, because a request would fetch its children. */
@@ -128,73 +131,79 @@ final class EditorReads {
                 .known(key)
                 .ifPresentOrElse(
                         directory -> editor.handleShown(new Input.Read(directory)),
-                        () -> readDisplayed(key, Optional.empty(), () -> {}));
+                        () -> shown.restart(ofShown(key, shown, Optional.empty())));
     }
 
     /**
-     * Reads a key or directory from the displayed source.
+     * Returns the read of a key or directory of the shown source.
      *
      * @param removal why it is missing, if it is
      */
-    private void readDisplayed(TreePath key, Optional<Removal> removal, Runnable ended) {
-        KeyAccess from = displayed;
-        EventOrder<Event>.Read changes = order.beginSingle(key);
-        request(key, () -> from.lookUp(key, Listing.NONE), (read, revision) -> {
-            changes.end();
-            ended.run();
-            // A gap in the watch, or another source, has started another read.
-            if (changes.hasGap()) {
-                return;
-            }
+    private Read<Lookup> ofShown(TreePath key, Reads queue, Optional<Removal> removal) {
+        return lookUp(key, keys -> keys.lookUp(key, Listing.NONE), (read, revision, later) -> {
             Input input = read instanceof Input.NotFound && removal.isPresent()
                     ? new Input.ServerRemoved(key, revision, removal.get())
                     : read;
             if (editor.isPast()) {
                 editor.handleShown(input);
             } else {
-                show(key, input, changes, revision);
+                show(key, input, later, queue);
             }
             shownDirectory(state()).ifPresent(directories::load);
         });
     }
 
-    /** Reads the live version of a key that has a draft, and then runs {@code then}, also after a failure. */
+    /** Reads the current version of a key that has a draft. */
+    void readUnderDraft(TreePath key) {
+        underDrafts.restart(
+                lookUp(key, keys -> keyAt(keys, key), (input, _, later) -> show(key, input, later, underDrafts)));
+    }
+
+    /** Like {@link #readUnderDraft(TreePath)}, and then runs {@code then} once, also after a failure. */
     void readUnderDraft(TreePath key, Runnable then) {
-        EventOrder<Event>.Read changes = order.beginSingle(key);
-        readOnce(key, input -> {
-            changes.end();
-            if (changes.hasGap() && !(input instanceof Input.NotRead)) {
-                readUnderDraft(key, then);
-                return;
-            }
-            show(key, input, changes, 0);
+        readCurrent(key, (input, _, later) -> {
+            show(key, input, later, underDrafts);
             then.run();
         });
     }
 
-    /** Reads the live key, even if a directory has its name. Later events do not change the result. */
+    /** Reads the current key once, even if a directory has its name. Later events do not change the result. */
     void readOnce(TreePath key, Consumer<Input> done) {
-        request(key, () -> new Lookup(live.getAt(key), 0), (input, _) -> done.accept(input));
+        readCurrent(key, (input, _, _) -> done.accept(input));
     }
 
-    private void show(TreePath key, Input input, EventOrder<Event>.Read changes, long revision) {
-        editor.handle(key, input);
-        changes.after(revision).forEach(event -> apply(key, event));
-        if (changes.isBehind(revision)) {
-            background.mailbox().postAfter(EventOrder.RETRY_PAUSE, () -> {
-                if (editor.isShown(key)) {
-                    editor.reload();
-                }
-            });
+    private void readCurrent(TreePath key, Receiver receiver) {
+        Reads own = live.reads(Reads.Kind.CURRENT);
+        own.add(lookUp(key, keys -> keyAt(keys, key), (input, revision, later) -> {
+            own.cancelAll();
+            receiver.accept(input, revision, later);
+        }));
+    }
+
+    /** Only a v2 member can lag, and only its listing has a revision. */
+    private static Lookup keyAt(KeyAccess keys, TreePath key) throws EtcdException, InterruptedException {
+        return keys.revisions().isPresent() ? new Lookup(keys.getAt(key), 0) : keys.lookUp(key, Listing.NONE);
+    }
+
+    private void show(TreePath key, Input input, List<Event> later, Reads queue) {
+        if (!editor.isShown(key) && !queue.has(key.asOwnKey())) {
+            // The read is not repeated, even if its member lags, because the key is read when it is shown.
+            queue.cancel(key.asOwnKey());
         }
+        editor.handle(key, input);
+        later.forEach(event -> apply(key, event));
     }
 
-    /** Passes on the result of a read, and its revision. */
-    private void request(TreePath key, Retries.Call<Lookup> read, BiConsumer<Input, Long> done) {
-        var _ = background.request(
-                read,
-                found -> done.accept(input(key, found), found.revision()),
-                failure -> done.accept(new Input.NotRead(key, failure), 0L));
+    private interface Receiver {
+        void accept(Input input, long revision, List<Event> later);
+    }
+
+    private static Read<Lookup> lookUp(TreePath key, Read.SimpleCall<Lookup> call, Receiver receiver) {
+        return Read.ofLookup(
+                key.asOwnKey(),
+                call,
+                response -> receiver.accept(input(key, response.value()), response.revision(), response.later()),
+                failure -> receiver.accept(new Input.NotRead(key, failure.cause()), 0, failure.later()));
     }
 
     private static Input input(TreePath key, Lookup found) {

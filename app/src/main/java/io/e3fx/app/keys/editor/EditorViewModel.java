@@ -5,10 +5,8 @@ import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.drafts.DraftLimits;
 import io.e3fx.app.keys.drafts.UnfinishedMerge;
 import io.e3fx.app.keys.editor.EditState.Input;
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.page.ShownEditor;
-import io.e3fx.app.session.KeySource;
-import io.e3fx.app.session.members.WatchUpdate;
-import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.value.KeyCharsets;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.tree.KeyAccess;
@@ -55,7 +53,7 @@ public final class EditorViewModel implements ShownEditor {
     private final ReadOnlyObjectWrapper<Set<TreePath>> unstoredDrafts = new ReadOnlyObjectWrapper<>(Set.of());
 
     private final ReadOnlyObjectWrapper<Set<TreePath>> open = new ReadOnlyObjectWrapper<>(Set.of());
-    private KeySource source;
+    private boolean isPast;
     private boolean isSavingBlocked;
 
     private Runnable typingFinisher = () -> {};
@@ -114,13 +112,13 @@ public final class EditorViewModel implements ShownEditor {
     }
 
     /** Creates an editor with no selection. */
-    public EditorViewModel(KeyAccess access, Background background, InstantSource clock, Directories directories) {
-        this.access = access;
-        this.source = new KeySource.Live(access);
-        reads = new EditorReads(this, access, background, directories);
-        saver = new DraftSaver(this, access, background, clock);
+    public EditorViewModel(LiveReads live, InstantSource clock, Directories directories) {
+        access = live.current();
+        reads = new EditorReads(this, live, directories);
+        saver = new DraftSaver(this, access, live.background(), clock);
         this.directories = directories;
         state.subscribe(_ -> publishDrafts());
+        var _ = live.follow(reads);
     }
 
     public void setListener(Listener listener) {
@@ -159,7 +157,7 @@ public final class EditorViewModel implements ShownEditor {
      * let the user edit such a key.
      */
     void setOtherDraftCheck(Predicate<TreePath> otherDraftCheck) {
-        hasDraftInOtherPage = otherDraftCheck;
+        hasDraftInOtherPage = key -> otherDraftCheck.test(key) || otherDraftCheck.test(otherPath(key));
     }
 
     /** Restores earlier drafts. If this editor already has a draft of the same key, it keeps that newer draft. */
@@ -186,7 +184,35 @@ public final class EditorViewModel implements ShownEditor {
 
     @Override
     public boolean isDrafted(TreePath key) {
-        return draftKeys().contains(key) || hasDraftInOtherPage.test(key);
+        return draftKeys().contains(key) || draftKeys().contains(otherPath(key)) || hasDraftInOtherPage.test(key);
+    }
+
+    /** A v3 key has one path while it is also a directory, and another one while it is not. */
+    private static TreePath otherPath(TreePath key) {
+        return key.isOwnKey() ? key.asPlainPath() : key.asOwnKey();
+    }
+
+    /** Moves the draft that the shown key has under its other path here, unless it is being saved. Returns whether it did. */
+    private boolean takeOverDraft() {
+        EditState now = state.get();
+        boolean showsKey = now instanceof EditState.Viewing(KeyRow _, var _) || now instanceof EditState.Gone;
+        if (!showsKey || isPast) {
+            return false;
+        }
+        TreePath key = now.path().orElseThrow();
+        TreePath other = otherPath(key);
+        Draft draft = drafts.get().get(other);
+        if (draft == null
+                || !(edited(other).state() instanceof EditState.Editing)
+                || directories.known(key).isPresent()) {
+            return false;
+        }
+        keys.remove(other);
+        if (leftInvalid.remove(other)) {
+            leftInvalid.add(key);
+        }
+        restore(List.of(draft.at(key)));
+        return true;
     }
 
     void setPlaceKeeper(BiConsumer<TreePath, TreePath> keeper) {
@@ -206,8 +232,7 @@ public final class EditorViewModel implements ShownEditor {
     public void moveDraft(TreePath from, TreePath to, Runnable then) {
         reads.readOnce(to, input -> {
             finishTyping();
-            boolean isFree = edited(to).draft().isEmpty() && !hasDraftInOtherPage.test(to);
-            if (isFree
+            if (!isDrafted(to)
                     && input instanceof Input.Read(KeyRow renamed)
                     && edited(from).state() instanceof EditState.Editing editing
                     && editing.base().value().equals(renamed.value())) {
@@ -221,7 +246,7 @@ public final class EditorViewModel implements ShownEditor {
 
     /** Whether a past revision is shown. While one is shown, drafts are retained and still receive watch events. */
     boolean isPast() {
-        return source.isPast();
+        return isPast;
     }
 
     /** Whether the editor shows this key at the current revision, rather than another key or a past revision. */
@@ -308,7 +333,9 @@ public final class EditorViewModel implements ShownEditor {
             next = edited(key.get());
         }
         state.set(next.state());
-        reload();
+        if (!takeOverDraft()) {
+            reload();
+        }
     }
 
     /**
@@ -339,11 +366,10 @@ public final class EditorViewModel implements ShownEditor {
      * Switches the source of the displayed values, for example to a past revision. Drafts are not affected: they are
      * always checked against the live cluster and saved there.
      */
-    public void readFrom(KeySource next) {
+    void showOtherSource(boolean isPastRevision) {
         leaveShown();
         keys.values().removeIf(edited -> edited.draft().isEmpty());
-        source = next;
-        reads.setSource(next);
+        isPast = isPastRevision;
         show(state.get().path());
     }
 
@@ -351,7 +377,7 @@ public final class EditorViewModel implements ShownEditor {
     public void reload() {
         state.get().path().ifPresent(key -> {
             if (!isPast() && edited(key).draft().isPresent()) {
-                readUnderDraft(key, () -> {});
+                reads.readUnderDraft(key);
             } else {
                 reads.read(key);
             }
@@ -360,7 +386,10 @@ public final class EditorViewModel implements ShownEditor {
 
     /** Starts editing the displayed key, unless another page has a draft of it or the draft limit has been reached. */
     public void edit() {
-        if (isPast()) {
+        // A draft under the key's other path arrives here when its save has ended.
+        boolean awaitsDraft = state.get() instanceof EditState.Viewing viewing
+                && draftKeys().contains(otherPath(viewing.node().path()));
+        if (isPast() || awaitsDraft) {
             return;
         }
         if (hasDraftInOtherPage()) {
@@ -423,7 +452,7 @@ public final class EditorViewModel implements ShownEditor {
     /** The draft returns with its old base, so a change on the server is a conflict again. */
     private void undoDiscard(Draft draft) {
         discarded = Optional.empty();
-        if (!hasDraftInOtherPage.test(draft.key())) {
+        if (!isDrafted(draft.key())) {
             restore(List.of(draft));
         }
     }
@@ -518,7 +547,7 @@ public final class EditorViewModel implements ShownEditor {
     }
 
     /** Clears the errors of an outage that has ended, and repeats a failed read. It never repeats a save. */
-    public void recover() {
+    void recover() {
         keys.replaceAll((_, edited) -> edited.next(new Input.Recovered()));
         handleShown(new Input.Recovered());
         if (state.get() instanceof EditState.Unreadable) {
@@ -526,9 +555,9 @@ public final class EditorViewModel implements ShownEditor {
         }
     }
 
-    /** Applies watch updates. */
-    public void accept(List<WatchUpdate> updates) {
-        updates.forEach(update -> reads.accept(update, keys.keySet()));
+    /** The keys whose state the editor has. */
+    List<TreePath> heldKeys() {
+        return List.copyOf(keys.keySet());
     }
 
     /** Follows the tree if the shown name has become a directory, or has ceased to be one. */
@@ -548,11 +577,16 @@ public final class EditorViewModel implements ShownEditor {
      */
     void handle(TreePath key, Input input) {
         if (isShown(key)) {
+            boolean isInDoubt = state.get() instanceof EditState.Saving saving && saving.mayBeRemovedSince();
             handleShown(input);
+            if (isInDoubt && !(state.get() instanceof EditState.Busy)) {
+                reload();
+            }
         } else if (keys.containsKey(key)) {
             keys.put(key, edited(key).next(input));
             retain(key);
             publishDrafts();
+            takeOverDraft();
         }
     }
 
@@ -586,6 +620,7 @@ public final class EditorViewModel implements ShownEditor {
         boolean wasLoading = state.get() instanceof EditState.Loading;
         setShown(edited -> edited.next(input));
         showKnownDirectory();
+        takeOverDraft();
         if (wasLoading && !(state.get() instanceof EditState.Loading)) {
             onLoaded.run();
         }

@@ -1,7 +1,9 @@
 package io.e3fx.app.keys.search;
 
+import io.e3fx.app.keys.live.LiveReads;
+import io.e3fx.app.keys.live.Read;
+import io.e3fx.app.keys.live.Reads;
 import io.e3fx.app.keys.tree.TreeEntry;
-import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
@@ -16,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Reads the values of the visible results of a search by name, in either API. Confined to the FX thread. */
@@ -32,25 +35,33 @@ final class HitValues {
     /** The start of a value, read for the hit with this mod revision. */
     private record Preview(long modRevision, String text) {}
 
-    private final Supplier<KeyAccess> access;
-    private final Supplier<List<Hit>> visible;
-    private final Runnable redraw;
-    private final Latest reads;
-    private final SequencedMap<TreePath, Preview> previews = new LinkedHashMap<>();
-    private boolean isBusy;
+    private record Batch(Map<Key, String> previews, List<KeyEntry> markers) {}
 
-    HitValues(Supplier<KeyAccess> access, Supplier<List<Hit>> visible, Runnable redraw, Background background) {
-        this.access = access;
+    private final Reads reads;
+    private final Latest pause;
+    private final Consumer<KeyEntry> markerFound;
+    private final SequencedMap<TreePath, Preview> previews = new LinkedHashMap<>();
+    private Supplier<List<Hit>> visible = List::of;
+    private Runnable redraw = () -> {};
+    private boolean isPausing;
+
+    /** Creates an empty cache, which reports each key whose value is e3w's marker of a directory. */
+    HitValues(LiveReads live, Consumer<KeyEntry> markerFound) {
+        this.markerFound = markerFound;
+        reads = live.reads(Reads.Kind.SHOWN);
+        pause = new Latest(live.background());
+    }
+
+    void setView(Supplier<List<Hit>> visible, Runnable redraw) {
         this.visible = visible;
         this.redraw = redraw;
-        reads = new Latest(background);
     }
 
     /** Returns the start of the value as far as it is known, and reads it later if the hit is still visible. */
     String of(Hit hit) {
-        if (isDue(hit) && !isBusy) {
-            isBusy = true;
-            reads.run(PAUSE, () -> true, _ -> load());
+        if (isDue(hit) && !isPausing && !reads.isBusy()) {
+            isPausing = true;
+            pause.run(PAUSE, () -> true, _ -> load());
         }
         Preview known = previews.get(hit.id());
         return known == null ? "" : known.text();
@@ -58,8 +69,9 @@ final class HitValues {
 
     /** Forgets all values, and cancels the read in flight. */
     void clear() {
-        reads.cancel();
-        isBusy = false;
+        reads.cancelAll();
+        pause.cancel();
+        isPausing = false;
         previews.clear();
     }
 
@@ -73,12 +85,14 @@ final class HitValues {
                 .filter(this::isDue)
                 .limit(MAX_KEYS_PER_REQUEST)
                 .toList();
-        isBusy = !wanted.isEmpty();
-        if (isBusy) {
-            KeyAccess keys = access.get();
+        isPausing = false;
+        if (!wanted.isEmpty()) {
             List<Key> names = wanted.stream().map(hit -> hit.key().key()).toList();
             // A failed read is not repeated until the key changes or the search runs again.
-            reads.request(() -> read(keys, names), found -> store(wanted, found), _ -> store(wanted, Map.of()));
+            reads.add(Read.ofVersions(
+                    keys -> read(keys, names),
+                    found -> store(wanted, found),
+                    () -> store(wanted, new Batch(Map.of(), List.of()))));
         }
     }
 
@@ -95,24 +109,30 @@ final class HitValues {
         return entries;
     }
 
-    private static Map<Key, String> read(KeyAccess keys, List<Key> names) throws EtcdException, InterruptedException {
-        Map<Key, String> found = new HashMap<>();
-        entries(keys, names)
-                .forEach(entry -> found.put(
-                        entry.key(), TreeEntry.valuePreview(entry.value().orElse(Bytes.EMPTY))));
-        return found;
+    private static Batch read(KeyAccess keys, List<Key> names) throws EtcdException, InterruptedException {
+        Batch batch = new Batch(new HashMap<>(), new ArrayList<>());
+        for (KeyEntry entry : entries(keys, names)) {
+            batch.previews()
+                    .put(entry.key(), TreeEntry.valuePreview(entry.value().orElse(Bytes.EMPTY)));
+            if (keys.revisions().isPresent() && KeyEntry.isMarker(entry)) {
+                batch.markers().add(entry);
+            }
+        }
+        return batch;
     }
 
-    private void store(List<Hit> wanted, Map<Key, String> found) {
-        isBusy = false;
+    private void store(List<Hit> wanted, Batch found) {
         for (Hit hit : wanted) {
             previews.putLast(
                     hit.id(),
-                    new Preview(hit.modRevision(), found.getOrDefault(hit.key().key(), "")));
+                    new Preview(
+                            hit.modRevision(),
+                            found.previews().getOrDefault(hit.key().key(), "")));
         }
         while (previews.size() > MAX_CACHED) {
             previews.pollFirstEntry();
         }
+        found.markers().forEach(markerFound);
         redraw.run();
     }
 }

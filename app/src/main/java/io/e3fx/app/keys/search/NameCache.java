@@ -192,6 +192,11 @@ final class NameCache {
         }
 
         @Override
+        public void listedAt(long index) {
+            sink.listedAt(index);
+        }
+
+        @Override
         public void pageEnded(Scan.Page page) throws InterruptedException {
             add(id, received);
             received.clear();

@@ -79,12 +79,15 @@ final class Search implements TreeSink {
     private final Runnable progressed;
     private final NavigableMap<TreePath, Hit> found = new ConcurrentSkipListMap<>();
     private final Set<TreePath> directories = ConcurrentHashMap.newKeySet();
+    /** The v3 keys that are known to be e3w's markers, and so are listed as directories. */
+    private final Set<TreePath> markers = ConcurrentHashMap.newKeySet();
     /** The new versions of hits, until they have been matched again. Such a hit keeps its old mod revision. */
     private final NavigableMap<TreePath, KeyNode> modified = new ConcurrentSkipListMap<>();
 
     private final AtomicLong scanned = new AtomicLong();
     private final AtomicLong encrypted = new AtomicLong();
     private long maxKeys = Long.MAX_VALUE;
+    private long oldestIndex;
     private Bytes last = Bytes.EMPTY;
     /** Whether the hits include every possible completion of the last segment of the typed path. */
     private volatile boolean hasAllSegments;
@@ -192,7 +195,7 @@ final class Search implements TreeSink {
         if (keys.revisions().isEmpty()) {
             return read(keys, () -> {
                 if (known.directory(parent).isEmpty()) {
-                    var _ = keys.list(parent, new V2Children());
+                    listedAt(keys.list(parent, new V2Children()).revision());
                 }
                 matchLoaded(known, parent, _ -> true);
                 hasAllSegments = true;
@@ -263,7 +266,7 @@ final class Search implements TreeSink {
             }
             openDirectory = Optional.of(parent);
         }
-        match(entry);
+        match(shown(entry));
         last = entry.path().bytes();
         scanned.incrementAndGet();
         if (query.cannotRead(entry)) {
@@ -282,6 +285,16 @@ final class Search implements TreeSink {
     }
 
     @Override
+    public void listedAt(long index) {
+        oldestIndex = oldestIndex == 0 ? index : Math.min(oldestIndex, index);
+    }
+
+    /** The oldest index at which a v2 directory was listed; 0 if none was. */
+    long oldestIndex() {
+        return oldestIndex;
+    }
+
+    @Override
     public boolean wantsTtl(KeyRow entry) {
         return query.wantsTtl() && query.hitIgnoringTtl(entry).isPresent();
     }
@@ -292,6 +305,34 @@ final class Search implements TreeSink {
             throw new LimitException(new End.FirstPage());
         }
         progressed.run();
+    }
+
+    /** Returns the directory that a marker stands for, or else the node itself. */
+    private KeyNode shown(KeyNode node) {
+        if (openDirectory.isEmpty() || !(node instanceof KeyRow key && KeyEntry.isMarker(key))) {
+            return node;
+        }
+        noteMarker(key.path().asPlainPath(), key.modRevision());
+        return new DirectoryNode(key.path().asPlainPath(), key.modRevision());
+    }
+
+    /** Lists a key as a directory, because it was a marker at this mod revision. A newer hit stays. */
+    synchronized void noteMarker(TreePath path, long modRevision) {
+        noteDirectory(path);
+        Hit own = found.get(path.asOwnKey());
+        if (own != null && own.modRevision() > modRevision) {
+            return;
+        }
+        if (markers.size() < MAX_DIRECTORIES) {
+            markers.add(path);
+        }
+        if (found.remove(path.asOwnKey()) != null && !query.wantsValues()) {
+            found.putIfAbsent(path, Hit.named(path, true, modRevision));
+        }
+    }
+
+    boolean isMarker(TreePath path) {
+        return markers.contains(path);
     }
 
     private void match(KeyNode node) {
@@ -351,6 +392,7 @@ final class Search implements TreeSink {
      */
     boolean apply(Event event, boolean addsHits) {
         TreePath key = event.node().path();
+        boolean wasMarker = markers.remove(key);
         if (event.isDelete() && event.node() instanceof DirectoryNode) {
             found.tailMap(key).keySet().stream()
                     .takeWhile(hit -> hit.bytes().startsWith(key.bytes()))
@@ -365,24 +407,25 @@ final class Search implements TreeSink {
             return true;
         }
         key.ancestors().forEach(this::noteDirectory);
-        TreePath listed = event.node() instanceof KeyRow && isDirectory(key) ? key.asOwnKey() : key;
+        KeyNode node = shown(event.node());
+        TreePath listed = node instanceof KeyRow && isDirectory(key) ? key.asOwnKey() : key;
         if (!range.contains(key)) {
             return true;
         }
         if (addsHits && found.size() < MAX_HITS) {
-            match(event.node().withPath(listed));
+            match(node.withPath(listed));
             return matchParents(key);
         }
         if (query.wantsValues()) {
             if (found.containsKey(listed)) {
-                modified.put(listed, event.node());
+                modified.put(listed, node);
             }
         } else {
             // The new revision makes the list read the value again.
             found.computeIfPresent(
                     listed, (_, hit) -> hit.withModRevision(event.node().modRevision()));
         }
-        return !query.wantsValues() && query.filter().changedAfter() == 0 && event.isUpdate();
+        return !query.wantsValues() && query.filter().changedAfter() == 0 && event.isUpdate() && !wasMarker;
     }
 
     boolean hasModifiedHits() {

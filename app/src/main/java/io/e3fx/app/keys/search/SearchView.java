@@ -71,13 +71,8 @@ final class SearchView extends BorderPane {
         this.form = form;
         this.commands = commands;
         this.open = open;
-        values = new HitValues(
-                () -> page.cluster().source().keys(),
-                this::hitsOnScreen,
-                this::refreshCells,
-                page.context().background());
-        page.scope().add(values::clear);
-        model.onReset(values::clear);
+        values = model.values();
+        values.setView(this::hitsOnScreen, this::refreshCells);
         page.scope().add(isOnScreen.subscribe((_, _) -> refreshCells()));
         getStyleClass().add("search");
         list.setId("search-results");

@@ -1,10 +1,12 @@
 package io.e3fx.app.keys.search;
 
+import io.e3fx.app.keys.live.Follower;
+import io.e3fx.app.keys.live.LiveReads;
+import io.e3fx.app.keys.live.Read;
+import io.e3fx.app.keys.live.Reads;
 import io.e3fx.app.keys.search.Search.End;
 import io.e3fx.app.keys.tree.EmptiedDirectories;
 import io.e3fx.app.keys.tree.KeyTree;
-import io.e3fx.app.session.EventOrder;
-import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxBatch;
@@ -14,12 +16,14 @@ import io.e3fx.app.ui.TimeLeft;
 import io.e3fx.app.ui.text.TimedPattern;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.kubernetes.EncryptionKeys;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -28,9 +32,10 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.util.Subscription;
 
 /** Runs one search at a time, lists the hits as they arrive, and keeps them current. Confined to the FX thread. */
-public final class SearchViewModel implements AutoCloseable {
+public final class SearchViewModel implements Follower, AutoCloseable {
     sealed interface State {
         /** There is nothing to search for. */
         record None() implements State {}
@@ -82,14 +87,14 @@ public final class SearchViewModel implements AutoCloseable {
     /** The hits in a queue vanish all the time, and each search walks the whole range. */
     private static final Duration CONTINUATION_PAUSE = Duration.ofSeconds(10);
 
-    private static final int MAX_PENDING_EVENTS = 5_000;
-
-    private final Supplier<KeySource> source;
+    private final LiveReads live;
     private final Supplier<KeyTree> tree;
     private final Supplier<EncryptionKeys> encryption;
     private final char separator;
 
-    private final Latest reads;
+    private final Reads reads;
+    private final HitValues values;
+    private final Subscription following;
     private final Latest release;
     private final Latest lookup;
     private final Latest rematching;
@@ -98,10 +103,7 @@ public final class SearchViewModel implements AutoCloseable {
     private final FxBatch<Boolean> progress;
     private final ReadOnlyObjectWrapper<Results> results =
             new ReadOnlyObjectWrapper<>(new Results(new State.None(), List.of(), 0, false, false));
-    private final EventOrder<Event> order = new EventOrder<>(0, event -> event);
-    private final EmptiedDirectories<Event> emptied;
-    /** The changes during the running search. They are applied when it ends. */
-    private Optional<EventOrder<Event>.Read> running = Optional.empty();
+    private final EmptiedDirectories emptied;
     /** The number of hits with which the search was cut off; 0 if it was not. */
     private int cutOffHits;
 
@@ -127,28 +129,24 @@ public final class SearchViewModel implements AutoCloseable {
     /** The state of the current search itself, also while its values are pending. */
     private State progressState = new State.None();
 
-    private Runnable onReset = () -> {};
-
     public SearchViewModel(
-            Supplier<KeySource> source,
-            Supplier<KeyTree> tree,
-            Supplier<EncryptionKeys> encryption,
-            char separator,
-            Background background) {
+            LiveReads live, Supplier<KeyTree> tree, Supplier<EncryptionKeys> encryption, char separator) {
         this.encryption = encryption;
-        this.source = source;
+        this.live = live;
         this.tree = tree;
         this.separator = separator;
 
-        reads = new Latest(background);
+        Background background = live.background();
+        reads = live.reads(Reads.Kind.SHOWN_ONCE);
+        values = new HitValues(live, this::noteMarker);
         release = new Latest(background);
         lookup = new Latest(background);
         rematching = new Latest(background);
         continuationPause = new Latest(background);
-        emptied = new EmptiedDirectories<>(
-                () -> source.get().keys(), background, order, this::listsDirectory, this::noteEmptied);
-        leases = new LeaseCountdowns(ids -> source.get().keys().leaseTimes(ids), background, this::loadTtls);
+        emptied = new EmptiedDirectories(live, this::listsDirectory, this::noteEmptied);
+        leases = new LeaseCountdowns(ids -> live.source().keys().leaseTimes(ids), background, this::loadTtls);
         progress = FxBatch.throttled(background.mailbox(), _ -> update());
+        following = live.follow(this);
     }
 
     ReadOnlyObjectProperty<Results> resultsProperty() {
@@ -179,9 +177,9 @@ public final class SearchViewModel implements AutoCloseable {
         return omitsValues;
     }
 
-    /** Sets what runs when the hits are discarded, as at the start of each search. */
-    void onReset(Runnable action) {
-        onReset = action;
+    /** The values of the hits, if the search {@linkplain #omitsValues omits} them. */
+    HitValues values() {
+        return values;
     }
 
     /**
@@ -189,7 +187,7 @@ public final class SearchViewModel implements AutoCloseable {
      * does not exist.
      */
     void lookUp(TreePath path, Consumer<Optional<TreePath>> found) {
-        KeyAccess keys = source.get().keys();
+        KeyAccess keys = live.source().keys();
         lookup.request(() -> find(keys, path), found, _ -> found.accept(Optional.empty()));
     }
 
@@ -247,37 +245,56 @@ public final class SearchViewModel implements AutoCloseable {
 
     private void start(SearchInput input, Query query, Optional<Bytes> prefix, Trigger trigger) {
         Search next = new Search(query, input.directory(), prefix, () -> progress.add(true));
-        KeyAccess keys = source.get().keys();
         KeyTree known = tree.get();
         // Path completion does not use the cache, so it must not replace it.
         Optional<NameCache> cache = prefix.isPresent() ? Optional.empty() : Optional.of(cache(next.range()));
         long maxKeys = trigger == Trigger.MORE ? Long.MAX_VALUE : Search.FIRST_KEYS;
         Duration debounce = prefix.isPresent() ? PATH_DEBOUNCE : SCAN_DEBOUNCE;
         search = Optional.of(next);
-        if (running.isEmpty()) {
-            running = Optional.of(order.begin(TreePath.ROOT));
-        }
         show(new State.Running());
-        reads.request(
-                trigger == Trigger.TYPING ? debounce : Duration.ZERO,
-                () -> cache.isPresent() ? next.run(keys, cache.get()) : next.complete(keys, known, maxKeys),
-                end -> {
+        Read.Call<End> call = (keys, _) -> {
+            if (trigger == Trigger.TYPING) {
+                live.background().scheduler().sleep(debounce);
+            }
+            End end = cache.isPresent() ? next.run(keys, cache.get()) : next.complete(keys, known, maxKeys);
+            return new Read.Result<>(end, next.oldestIndex());
+        };
+        reads.restart(new Read<>(
+                TreePath.ROOT,
+                call,
+                response -> {
                     if (prefix.isPresent()
                             && !input.isAbsolute(separator)
                             && next.hits().isEmpty()) {
                         start(input, query, Optional.empty(), trigger);
                     } else {
-                        cutOffHits = end instanceof End.Full || end instanceof End.FirstPage ? next.hitCount() : 0;
-                        show(new State.Ended(end));
+                        ended(next, response);
                     }
                 },
-                failure -> show(new State.Failed(failure)));
+                failure -> end(new State.Failed(failure.cause()), failure.later())));
+    }
+
+    private void ended(Search ended, Read.Response<End> response) {
+        End end = response.value();
+        cutOffHits = end instanceof End.Full || end instanceof End.FirstPage ? ended.hitCount() : 0;
+        // The names of a lagging member lack changes that the cache has never had.
+        names = names.filter(
+                cache -> !response.isBehind() && response.later().stream().allMatch(cache::accept));
+        isOutdated |= response.isBehind();
+        end(new State.Ended(end), response.later());
+    }
+
+    /** Applies the changes that have arrived while the search was running. */
+    private void end(State state, List<Event> later) {
+        progressState = state;
+        later.forEach(this::apply);
+        show(state);
     }
 
     private NameCache cache(SearchRange range) {
         NameCache cache = names.filter(old -> old.range().equals(range))
-                .orElseGet(() -> new NameCache(source.get().keys(), range, NameCache.MAX_BYTES));
-        names = Optional.of(cache).filter(_ -> isWatching || source.get().isPast());
+                .orElseGet(() -> new NameCache(live.source().keys(), range, NameCache.MAX_BYTES));
+        names = Optional.of(cache).filter(_ -> isWatching || live.source().isPast());
         release.run(CACHE_RETENTION, () -> true, _ -> names = Optional.empty());
         return cache;
     }
@@ -291,23 +308,23 @@ public final class SearchViewModel implements AutoCloseable {
         repeat.run();
     }
 
-    /** Discards the cached key names and repeats the search. */
-    public void refresh() {
+    @Override
+    public void reload(Cause cause) {
         names = Optional.empty();
-        repeat();
+        switch (cause) {
+            case REFRESH -> repeat();
+            case GAP -> missedChanges();
+            case OTHER_SOURCE, OTHER_REVISION ->
+                lastInput.ifPresentOrElse(input -> search(input, Trigger.TYPING), () -> show(new State.None()));
+        }
     }
 
     /** Repeats a search that an outage has ended. As after typing, one that reads values waits for the user. */
+    @Override
     public void recover() {
         if (state() instanceof State.Failed(var failure) && failure.isTransient()) {
             lastInput.ifPresent(input -> search(input, Trigger.TYPING));
         }
-    }
-
-    /** Searches the new source, as after typing. */
-    public void sourceChanged() {
-        names = Optional.empty();
-        lastInput.ifPresentOrElse(input -> search(input, Trigger.TYPING), () -> show(new State.None()));
     }
 
     /**
@@ -321,36 +338,22 @@ public final class SearchViewModel implements AutoCloseable {
 
     /** Cancels the running search and retains its hits. */
     void stop() {
-        reads.cancel();
+        List<Event> later = reads.changesSoFar(TreePath.ROOT);
+        reads.cancelAll();
         if (progressState instanceof State.Running) {
-            show(new State.Stopped());
+            end(new State.Stopped(), later);
         }
     }
 
-    /**
-     * Applies watch updates. Also records the revision at which the watch first became live, so that a search can
-     * filter for keys modified since the page was opened.
-     */
-    public void accept(List<WatchUpdate> updates) {
-        for (WatchUpdate update : updates) {
-            switch (update) {
-                case WatchUpdate.Live live -> {
-                    isWatching = true;
-
-                    if (openedRevision == 0) {
-                        opened(live.etcdIndex());
-                    }
-                }
-                case WatchUpdate.Stale _, WatchUpdate.CatchingUp _, WatchUpdate.Narrowed _ -> {
-                    isWatching = false;
-
-                    missedChanges();
-                }
-                case WatchUpdate.Reload _ -> missedChanges();
-                case WatchUpdate.Changed(Event event) -> changed(event);
-            }
+    /** Records when the watch first became live, so that a search can filter for keys modified since the page was opened. */
+    @Override
+    public void watchChanged(WatchUpdate update) {
+        isWatching = update instanceof WatchUpdate.Live;
+        if (!(update instanceof WatchUpdate.Live(var _, long revision))) {
+            missedChanges();
+        } else if (openedRevision == 0) {
+            opened(revision);
         }
-        update();
     }
 
     /** A search of names that began while the page was connecting starts over, so that the watch keeps it current. */
@@ -362,28 +365,26 @@ public final class SearchViewModel implements AutoCloseable {
     }
 
     private void missedChanges() {
-        if (!source.get().isPast()) {
+        if (!live.source().isPast()) {
             names = Optional.empty();
             emptied.forgetCounts();
             isOutdated = search.isPresent();
+            update();
         }
     }
 
-    private void changed(Event event) {
-        if (source.get().isPast()) {
-            return;
+    @Override
+    public void changed(List<Event> events) {
+        for (Event event : events) {
+            names = names.filter(cache -> cache.accept(event));
+            if (event.isDelete()) {
+                emptied.countDelete(event.node().path());
+            }
+            if (!reads.isBusy()) {
+                apply(event);
+            }
         }
-        names = names.filter(cache -> cache.accept(event));
-        if (event.isDelete()) {
-            emptied.countDelete(event.node().path());
-        }
-        var _ = order.add(event);
-        if (running.filter(changes -> changes.size() >= MAX_PENDING_EVENTS).isPresent()) {
-            running.get().end();
-            isOutdated = true;
-        } else if (running.isEmpty()) {
-            apply(event);
-        }
+        update();
     }
 
     private void apply(Event event) {
@@ -391,6 +392,9 @@ public final class SearchViewModel implements AutoCloseable {
             return;
         }
         boolean addsHits = isCheapToMatch && progressState instanceof State.Ended(End.Done _);
+        if (search.get().isMarker(event.node().path())) {
+            emptied.doubt(event.node().path());
+        }
         isOutdated |= !search.get().apply(event, addsHits);
         if (event.isDelete()) {
             emptied.doubtParents(event.node().path());
@@ -398,25 +402,30 @@ public final class SearchViewModel implements AutoCloseable {
     }
 
     private boolean listsDirectory(TreePath path) {
-        return running.isEmpty()
+        return !reads.isBusy()
                 && search.filter(hits -> hits.listsDirectory(path)).isPresent();
     }
 
+    private void noteMarker(KeyEntry marker) {
+        TreePath path = TreePath.of(marker.key().bytes(), separator);
+        search.ifPresent(current -> current.noteMarker(path, marker.modRevision()));
+        update();
+    }
+
     private void noteEmptied(EmptiedDirectories.Emptied result, List<Event> later) {
-        result.ownKeys().keySet().forEach(search.orElseThrow()::noteEmptied);
+        Search current = search.orElseThrow();
+        result.ownKeys()
+                .forEach((path, own) -> own.filter(KeyEntry::isMarker)
+                        .ifPresentOrElse(
+                                marker -> current.noteMarker(path, marker.modRevision()),
+                                () -> current.noteEmptied(path)));
         later.forEach(this::apply);
         update();
     }
 
-    private List<Event> endRunning() {
-        running.ifPresent(EventOrder.Read::end);
-        List<Event> changes = running.map(read -> read.after(0)).orElse(List.of());
-        running = Optional.empty();
-        return changes;
-    }
-
-    /** Repeats a check for empty directories that has failed. Call about once a second. */
-    public void tick() {
+    /** Repeats a check for empty directories that has failed. */
+    @Override
+    public void tick(Instant now) {
         emptied.check();
     }
 
@@ -453,7 +462,6 @@ public final class SearchViewModel implements AutoCloseable {
     private void show(State state) {
         progressState = state;
         if (!(state instanceof State.Running)) {
-            endRunning().forEach(this::apply);
             // A search that was cut off continues once half of its hits are gone.
             if (search.filter(hits -> hits.hitCount() * 2 < cutOffHits).isPresent()) {
                 if (mayContinue) {
@@ -507,10 +515,7 @@ public final class SearchViewModel implements AutoCloseable {
     private void reset() {
         rematching.cancel();
         isRematching = false;
-        reads.cancel();
-        var _ = endRunning();
-        // A check in flight is about the previous hits.
-        order.skipTo(0);
+        reads.cancelAll();
         emptied.forgetCounts();
         cutOffHits = 0;
         search = Optional.empty();
@@ -521,12 +526,13 @@ public final class SearchViewModel implements AutoCloseable {
         areValuesPending = false;
         progressState = new State.None();
         lookup.cancel();
-        onReset.run();
+        values.clear();
     }
 
     @Override
     public void close() {
         reset();
+        following.unsubscribe();
         release.cancel();
         continuationPause.cancel();
     }

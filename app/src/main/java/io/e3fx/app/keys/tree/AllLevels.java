@@ -17,15 +17,27 @@ import io.e3fx.client.tree.TreeSink;
 import io.e3fx.client.tree.Walk;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * The rules for a list of a directory's keys at all levels. Its rows have the paths that they have in the tree. The only
  * directories among them are v2's with a TTL, because the keys in those expire without having a TTL of their own.
  *
  * @param hiddenPrefix present for v2, whose directories are nodes rather than prefixes
+ * @param markers the v3 keys that are known to be e3w's markers. They have no row, but make the keys above them directories
  */
-record AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix) {
+record AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix, NavigableSet<Bytes> markers) {
+
+    AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix) {
+        this(directory, hiddenPrefix, new TreeSet<>());
+    }
+
+    /** Call it for a new listing, which has a row for each marker until its value is read. */
+    void forgetMarkers() {
+        markers.clear();
+    }
 
     /** Lists the rows as if they were children. v3 takes the pages of one range, and v2 a request per directory. Blocks. */
     static Lookup list(KeyAccess access, TreePath directory, Listing listing)
@@ -47,7 +59,7 @@ record AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix) {
             }
         }
         pages.flush();
-        return new Lookup(Optional.of(new DirectoryNode(directory)), 0);
+        return new Lookup(Optional.of(new DirectoryNode(directory)), pages.oldestIndex);
     }
 
     /** Returns a row's path from the directory on, quoted if it could be mistaken for another. */
@@ -126,6 +138,11 @@ record AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix) {
         }
         // A marker stands for a directory, so it has no row.
         boolean hasRow = !change.isRemoval() && !change.entry().isDirectory();
+        if (hasRow || change.isRemoval()) {
+            markers.remove(plain.bytes());
+        } else {
+            markers.add(plain.bytes());
+        }
         if (hasRow && present.isPresent()) {
             return rows.plus(change.entry().at(present.get().key()));
         }
@@ -154,7 +171,9 @@ record AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix) {
         int next = rows.countBefore(TreePath.of(plain.prefix(), plain.separator()), false);
         boolean hasKeysBelow =
                 next < rows.size() && rows.get(next).key().bytes().startsWith(plain.prefix());
-        return hasKeysBelow || plain.equals(directory) ? plain.asOwnKey() : plain;
+        Bytes nextMarker = markers.ceiling(plain.prefix());
+        boolean hasMarkerBelow = nextMarker != null && nextMarker.startsWith(plain.prefix());
+        return hasKeysBelow || hasMarkerBelow || plain.equals(directory) ? plain.asOwnKey() : plain;
     }
 
     private static Optional<TreeEntry> findKey(Children rows, TreePath plain) {
@@ -170,6 +189,9 @@ record AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix) {
         private final Listing listing;
         private final List<KeyNode> page = new ArrayList<>();
 
+        /** v3 has no member that lags behind the watch, and reports none. */
+        private long oldestIndex;
+
         Pages(Listing listing) {
             this.listing = listing;
         }
@@ -184,6 +206,11 @@ record AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix) {
             if (directory.expires()) {
                 page.add(directory);
             }
+        }
+
+        @Override
+        public void listedAt(long index) {
+            oldestIndex = oldestIndex == 0 ? index : Math.min(oldestIndex, index);
         }
 
         @Override

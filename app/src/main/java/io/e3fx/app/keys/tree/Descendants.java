@@ -1,9 +1,10 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.app.session.EventOrder;
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.Latest;
+import io.e3fx.app.keys.live.LiveReads;
+import io.e3fx.app.keys.live.Read;
+import io.e3fx.app.keys.live.Reads;
 import io.e3fx.client.EtcdException;
+import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyAccess.Lookup;
 import io.e3fx.client.tree.Listing;
@@ -15,19 +16,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Reads {@linkplain AllLevels all levels} of at most one directory for its table, and keeps them current from the tree's
  * watch. The tree loads none of the subdirectories for it. Confined to the FX thread.
  */
-final class Descendants {
+final class Descendants implements DirectoryLoads.Receiver {
 
-    private final Supplier<KeyAccess> source;
-
+    private final LiveReads live;
+    private final Placement placement;
     private final Function<EtcdException, String> failureMessages;
     private final Consumer<Children> onChanged;
     private final DirectoryLoads loads;
-    private final Latest overdueReads;
+    private final Reads overdueReads;
 
     private Optional<AllLevels> levels = Optional.empty();
     private Optional<KeyTree.Directory> listed = Optional.empty();
@@ -45,23 +47,16 @@ final class Descendants {
      * @param onChanged gets the previous rows whenever the rows or their status have changed
      */
     Descendants(
-            Supplier<KeyAccess> source,
-            EventOrder<KeyTree.Change> order,
-            Background background,
+            LiveReads live,
+            Placement placement,
             Function<EtcdException, String> failureMessages,
             Consumer<Children> onChanged) {
-        this.source = source;
-
+        this.live = live;
+        this.placement = placement;
         this.failureMessages = failureMessages;
         this.onChanged = onChanged;
-        overdueReads = new Latest(background);
-        loads = new DirectoryLoads(
-                (directory, listing) -> AllLevels.list(source.get(), directory, listing),
-                background,
-                order,
-                (_, rows) -> progressed(rows),
-                this::loaded,
-                this::notLoaded);
+        overdueReads = live.reads(Reads.Kind.SHOWN);
+        loads = new DirectoryLoads(live, AllLevels::list, this);
     }
 
     Optional<AllLevels> levels() {
@@ -89,7 +84,7 @@ final class Descendants {
 
     /** Discards the rows, and lists this directory instead, if there is one. */
     void show(Optional<TreePath> directory) {
-        levels = directory.map(path -> new AllLevels(path, source.get().hiddenPrefix()));
+        levels = directory.map(path -> new AllLevels(path, live.source().keys().hiddenPrefix()));
         Children before = rows();
         listed = Optional.empty();
         load();
@@ -140,7 +135,7 @@ final class Descendants {
     private void load() {
         isReloadDue = false;
         loads.cancelAll();
-        overdueReads.cancel();
+        overdueReads.cancelAll();
         problem = Optional.empty();
         directory().ifPresent(loads::enqueueFirst);
     }
@@ -162,7 +157,7 @@ final class Descendants {
     /** Removes the row of a key that has turned out to be e3w's marker of a directory. */
     void removeMarker(TreeEntry marker) {
         rows().find(marker.key())
-                .ifPresent(row -> accept(List.of(new KeyTree.Change(row, true, marker.modRevision()))));
+                .ifPresent(_ -> accept(List.of(new KeyTree.Change(marker, false, marker.modRevision()))));
     }
 
     /** Reads the visible v2 rows that have outlived their TTL, because a refresh of a TTL has no event. */
@@ -178,12 +173,11 @@ final class Descendants {
                 .toList();
         if (!overdue.isEmpty()) {
             nextOverdueRead = now.plus(Rereads.OVERDUE_INTERVAL);
-            KeyAccess access = source.get();
-            overdueReads.request(() -> read(access, overdue), this::applyToUnchanged, _ -> {});
+            overdueReads.restart(new Read<>(TreePath.ROOT, (keys, _) -> read(keys, overdue), this::reread, _ -> {}));
         }
     }
 
-    private static List<KeyTree.Change> read(KeyAccess access, List<TreeEntry> rows)
+    private static Read.Result<List<KeyTree.Change>> read(KeyAccess access, List<TreeEntry> rows)
             throws EtcdException, InterruptedException {
         List<KeyTree.Change> changes = new ArrayList<>();
         for (TreeEntry row : rows) {
@@ -191,32 +185,42 @@ final class Descendants {
             changes.add(new KeyTree.Change(
                     found.node().map(TreeEntry::of).orElse(row), found.node().isEmpty(), found.revision()));
         }
-        return changes;
+        return new Read.Result<>(
+                changes,
+                changes.stream().mapToLong(KeyTree.Change::revision).min().orElse(0));
     }
 
-    /** A row that the watch has removed during a read must not return. */
-    private void applyToUnchanged(List<KeyTree.Change> changes) {
-        accept(changes.stream()
-                .filter(change -> rows().indexOf(change.key()) >= 0)
-                .toList());
+    private void reread(Read.Response<List<KeyTree.Change>> response) {
+        if (!response.isBehind()) {
+            accept(Stream.concat(response.value().stream(), placement.changes(response.later()).stream())
+                    .toList());
+        }
     }
 
-    private void progressed(DirectoryLoads.FirstRows first) {
+    @Override
+    public void progressed(TreePath directory, Children first, List<Event> later) {
         boolean hasAllRows = listed.filter(KeyTree.Directory::isComplete).isPresent();
-        if (!hasAllRows && first.children().size() > rows().size()) {
-            show(first.children(), false, affecting(first.later()));
+        if (!hasAllRows && first.size() > rows().size()) {
+            showListing(first, false, later);
         }
     }
 
-    private void loaded(TreePath directory, DirectoryLoads.Loaded loaded) {
-        if (loaded.isTooMany()) {
+    @Override
+    public void loaded(TreePath directory, Read.Response<DirectoryLoads.Loaded> response) {
+        if (response.value().isTooMany()) {
             fail(new TreeRow.Nothing(directory, TreeRow.Reason.TOO_MANY));
-            return;
+        } else {
+            showListing(response.value().children(), true, response.later());
         }
-        show(loaded.children(), true, affecting(loaded.later()));
     }
 
-    private void notLoaded(TreePath directory, EtcdException failure) {
+    private void showListing(Children rows, boolean isComplete, List<Event> later) {
+        levels.ifPresent(AllLevels::forgetMarkers);
+        show(rows, isComplete, affecting(placement.changes(later)));
+    }
+
+    @Override
+    public void failed(TreePath directory, EtcdException failure) {
         fail(new TreeRow.Unreadable(directory, failureMessages.apply(failure)));
     }
 

@@ -1,6 +1,8 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.app.ui.Background;
+import io.e3fx.app.keys.live.LiveReads;
+import io.e3fx.app.keys.live.Read;
+import io.e3fx.app.keys.live.Reads;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyCount.Precision;
@@ -14,10 +16,12 @@ import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BooleanSupplier;
@@ -40,36 +44,25 @@ public final class DirectoryCounts {
     private static final class State {
         private Optional<KeyCount> count = Optional.empty();
         private long countedRevision = -1;
-        private long changedRevision;
+        private boolean isOutdated = true;
         private Instant due = Instant.MIN;
-
-        boolean isOutdated() {
-            return countedRevision < changedRevision;
-        }
     }
 
     private final TreePath top;
-    private final Supplier<KeyAccess> source;
-    private final Background background;
+    private final LiveReads live;
+    private final Reads reads;
     private final Supplier<KeyTree> tree;
     private final RowPreviews rows;
     private final BooleanSupplier mustWait;
     private final SequencedMap<TreePath, State> states = new LinkedHashMap<>(16, 0.75f, true);
     private final ReadOnlyObjectWrapper<Optional<KeyCount>> total = new ReadOnlyObjectWrapper<>(Optional.empty());
-    private long watchedRevision;
     private boolean isActive;
-    private boolean isBusy;
+    private boolean isPausing;
 
-    DirectoryCounts(
-            TreePath top,
-            Supplier<KeyAccess> source,
-            Background background,
-            Supplier<KeyTree> tree,
-            RowPreviews rows,
-            BooleanSupplier mustWait) {
+    DirectoryCounts(TreePath top, LiveReads live, Supplier<KeyTree> tree, RowPreviews rows, BooleanSupplier mustWait) {
         this.top = top;
-        this.source = source;
-        this.background = background;
+        this.live = live;
+        reads = live.reads(Reads.Kind.SHOWN);
         this.tree = tree;
         this.rows = rows;
         this.mustWait = mustWait;
@@ -94,29 +87,34 @@ public final class DirectoryCounts {
         if (!row.isDirectory()) {
             return Optional.empty();
         }
-        if (isActive && !isBusy && isDue(row.key())) {
+        if (mayCount() && isDue(row.key())) {
             pause(SCROLL_PAUSE);
         }
         return knownCount(row.key());
     }
 
+    private boolean mayCount() {
+        return isActive && !isPausing && !reads.isBusy();
+    }
+
     void accept(Event event) {
+        apply(event, states);
+    }
+
+    private void apply(Event event, Map<TreePath, State> counts) {
         // In v2, a directory can replace a key.
         boolean replacesKey =
                 event.node() instanceof DirectoryNode && event.prevNode().orElse(null) instanceof KeyRow;
         if (event.isUpdate() && !replacesKey) {
             return;
         }
-        watchedRevision = Math.max(watchedRevision, event.revision());
         TreePath key = event.node().path();
         Stream.concat(key.ancestors().stream(), Stream.of(top.isAtOrBelow(key) ? top : key))
-                .map(states::get)
-                .filter(Objects::nonNull)
+                .map(counts::get)
+                .filter(state -> state != null && event.revision() > state.countedRevision)
                 .forEach(state -> {
-                    state.changedRevision = watchedRevision;
-                    if (event.revision() > state.countedRevision) {
-                        state.count = state.count.flatMap(count -> estimate(count, event));
-                    }
+                    state.isOutdated = true;
+                    state.count = state.count.flatMap(count -> estimate(count, event));
                 });
     }
 
@@ -135,24 +133,24 @@ public final class DirectoryCounts {
                 new KeyCount(Math.max(0, count.keys() + (event.isDelete() ? -1 : added)), count.precision()));
     }
 
-    /** Marks all counts as outdated. If a count request is in flight, its response will be ignored. */
+    /** Marks all counts as outdated and due. */
     void invalidateAll() {
-        watchedRevision = 0;
-        states.replaceAll((_, last) -> {
-            State next = new State();
-            next.count = last.count;
-            return next;
-        });
+        for (State state : states.values()) {
+            state.countedRevision = -1;
+            state.isOutdated = true;
+            state.due = Instant.MIN;
+        }
     }
 
     void clear() {
         states.clear();
+        reads.cancelAll();
     }
 
     /** Updates the total count, and starts counting the directories that are due. */
     void update() {
         total.set(knownCount(top));
-        if (isActive && !isBusy && !mustWait.getAsBoolean()) {
+        if (mayCount() && !mustWait.getAsBoolean()) {
             List<TreePath> due = Stream.concat(
                             Stream.of(top),
                             rows.visible().stream()
@@ -172,7 +170,7 @@ public final class DirectoryCounts {
     private Optional<KeyCount> knownCount(TreePath directory) {
         State state = state(directory);
         return countFromListing(directory)
-                .or(() -> state.isOutdated() ? state.count.map(KeyCount::outdated) : state.count);
+                .or(() -> state.isOutdated ? state.count.map(KeyCount::outdated) : state.count);
     }
 
     /**
@@ -194,7 +192,7 @@ public final class DirectoryCounts {
 
     private boolean isDue(TreePath directory) {
         State state = state(directory);
-        return state.isOutdated()
+        return state.isOutdated
                 && !now().isBefore(state.due)
                 && countFromListing(directory).isEmpty();
     }
@@ -207,54 +205,63 @@ public final class DirectoryCounts {
     }
 
     private void count(List<TreePath> directories) {
-        isBusy = true;
-        List<State> counting = directories.stream().map(this::state).toList();
-        // A lagging v2 member may not yet have applied the last change that the watch reported. So treat the new count
-        // as outdated unless it includes that change.
-        counting.forEach(state -> state.changedRevision = watchedRevision);
-        KeyAccess keys = source.get();
+        SequencedMap<TreePath, State> counting = new LinkedHashMap<>();
+        directories.forEach(directory -> counting.put(directory, state(directory)));
         List<List<KeyRange>> sets = directories.stream().map(TreePath::ranges).toList();
-        Instant start = now();
-        Optional<Revisions> v3 = keys.revisions();
-        var _ = background.request(
-                () -> v3.isPresent() ? v3.get().countEach(sets) : List.of(keys.count(sets.getFirst())),
-                results -> counted(counting, results),
-                failure -> failed(counting, failure, Duration.between(start, now())));
+        reads.add(new Read<>(
+                TreePath.ROOT,
+                (keys, _) -> read(keys, sets),
+                response -> counted(counting, response),
+                failure -> failed(counting.values(), failure)));
     }
 
-    private void counted(List<State> counting, List<KeyValues.Counted> results) {
-        for (int i = 0; i < counting.size(); i++) {
-            State state = counting.get(i);
-            KeyCount count = results.get(i).count();
-            state.count = Optional.of(count);
-            state.countedRevision = results.get(i).revision();
-            state.due = now().plus(count.recountInterval(isV2()));
+    private static Read.Result<List<KeyValues.Counted>> read(KeyAccess keys, List<List<KeyRange>> sets)
+            throws EtcdException, InterruptedException {
+        Optional<Revisions> v3 = keys.revisions();
+        List<KeyValues.Counted> counts =
+                v3.isPresent() ? v3.get().countEach(sets) : List.of(keys.count(sets.getFirst()));
+        return new Read.Result<>(
+                counts,
+                counts.stream().mapToLong(KeyValues.Counted::revision).min().orElse(0));
+    }
+
+    private void counted(SequencedMap<TreePath, State> counting, Read.Response<List<KeyValues.Counted>> response) {
+        // A count is costly, so it is repeated only when it is due.
+        reads.cancelAll();
+        Iterator<KeyValues.Counted> results = response.value().iterator();
+        for (State state : counting.values()) {
+            KeyValues.Counted result = results.next();
+            state.count = Optional.of(result.count());
+            state.countedRevision = result.revision();
+            state.isOutdated = response.isBehind();
+            state.due = now().plus(result.count().recountInterval(isV2()));
         }
-        isBusy = false;
+        response.later().forEach(event -> apply(event, counting));
         update();
         rows.refreshViewports();
     }
 
     /** A count that was denied is retried only after a refresh. */
-    private void failed(List<State> counting, EtcdException failure, Duration took) {
-        boolean isDenied = failure.is(EtcdException.Reason.PERMISSION_DENIED);
-        counting.forEach(state -> state.due = isDenied ? Instant.MAX : now().plus(KeyCount.retryInterval(took)));
+    private void failed(Collection<State> counting, Read.Failure failure) {
+        boolean isDenied = failure.cause().is(EtcdException.Reason.PERMISSION_DENIED);
+        counting.forEach(
+                state -> state.due = isDenied ? Instant.MAX : now().plus(KeyCount.retryInterval(failure.took())));
         pause(isDenied ? Duration.ZERO : MIN_RETRY_INTERVAL);
     }
 
     private void pause(Duration wait) {
-        isBusy = true;
-        background.mailbox().postAfter(wait, () -> {
-            isBusy = false;
+        isPausing = true;
+        live.background().mailbox().postAfter(wait, () -> {
+            isPausing = false;
             update();
         });
     }
 
     private boolean isV2() {
-        return source.get().revisions().isEmpty();
+        return live.source().keys().revisions().isEmpty();
     }
 
     private Instant now() {
-        return background.scheduler().instant();
+        return live.background().scheduler().instant();
     }
 }

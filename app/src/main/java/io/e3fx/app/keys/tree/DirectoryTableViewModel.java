@@ -2,6 +2,8 @@ package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.format.Outline;
 import io.e3fx.app.format.PercentEncoding;
+import io.e3fx.app.keys.live.Read;
+import io.e3fx.app.keys.live.Reads;
 import io.e3fx.app.keys.tree.TableOrder.Cell;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Latest;
@@ -82,7 +84,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
     private final KeyTreeViewModel keys;
     private final ObjectProperty<Browsing> browsing;
     private final Background background;
-    private final Latest reading;
+    private final Reads reading;
     private final Subscription events;
     private final Map<Key, Digest> digests = new HashMap<>();
     private final Map<Long, Optional<Instant>> expirations = new HashMap<>();
@@ -106,14 +108,13 @@ public final class DirectoryTableViewModel implements AutoCloseable {
     private Children queuedFrom = Children.none();
     private boolean seemsToHaveSettings;
     private boolean hasUnknownTtls;
-    private boolean isReading;
     private boolean isVisibleReadDue;
 
-    public DirectoryTableViewModel(KeyTreeViewModel keys, ObjectProperty<Browsing> browsing, Background background) {
+    public DirectoryTableViewModel(KeyTreeViewModel keys, ObjectProperty<Browsing> browsing) {
         this.keys = keys;
         this.browsing = browsing;
-        this.background = background;
-        reading = new Latest(background);
+        background = keys.live().background();
+        reading = keys.live().reads(Reads.Kind.SHOWN);
         events = keys.onEvents(this::accept, this::forgetValues)
                 .and(browsing.map(_ -> fields()).subscribe((_, _) -> fieldsChanged()));
     }
@@ -203,7 +204,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
     public boolean isFrozen() {
         return keys.descendants()
                 .levels()
-                .filter(levels -> keys.isNarrowed() || levels.isHidden() || !directory.isAtOrBelow(keys.top()))
+                .filter(levels -> keys.live().isNarrowed() || levels.isHidden() || !directory.isAtOrBelow(keys.top()))
                 .isPresent();
     }
 
@@ -328,7 +329,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
         boolean isWhole = loaded.size() <= MAX_SORTED_ROWS
                 && listing().filter(KeyTree.Directory::isComplete).isPresent();
         boolean isFlat = isWhole && (hasAllLevels() || loaded.directoryCount() == 0);
-        KeyAccess access = keys.source();
+        KeyAccess access = keys.live().source().keys();
         Latest reads = new Latest(background);
         reads.request(
                 () -> ColumnOffer.NONE.with(access, visible, false, others.isEmpty()),
@@ -351,7 +352,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
                 .mapToObj(rows::get)
                 .toList();
         CopiedRows copied = new CopiedRows(selected, fields(), background.scheduler());
-        KeyAccess access = keys.source();
+        KeyAccess access = keys.live().source().keys();
         return background.request(() -> copied.read(access), copy, failed);
     }
 
@@ -360,7 +361,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
         keys.descendants().setOnScreen(isOnScreen);
         Children children = listed();
         boolean isComplete = listing().filter(KeyTree.Directory::isComplete).isPresent();
-        boolean mayBeQueue = isComplete && !keys.isNarrowed() && !hasAllLevels();
+        boolean mayBeQueue = isComplete && !keys.live().isNarrowed() && !hasAllLevels();
         updateQueue(mayBeQueue ? children : Children.none());
         Optional<Status> unsorted = whyUnsorted(children, isComplete);
         if (unsorted.isPresent()) {
@@ -415,7 +416,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
         if (!isComplete) {
             return Optional.of(Status.INCOMPLETE);
         }
-        return keys.isNarrowed() && !hasAllLevels()
+        return keys.live().isNarrowed() && !hasAllLevels()
                 ? Optional.of(Status.NARROWED)
                 : obstacle.filter(_ -> order.get().needsValues());
     }
@@ -467,7 +468,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
     }
 
     private boolean lacksSortKey(TreeEntry row) {
-        if (sortsByTtl() && keys.source().revisions().isEmpty()) {
+        if (sortsByTtl() && keys.live().source().keys().revisions().isEmpty()) {
             // A v2 listing has the TTLs.
             return false;
         }
@@ -495,11 +496,9 @@ public final class DirectoryTableViewModel implements AutoCloseable {
     }
 
     private void read(List<TreeEntry> missing, boolean isFlat) {
-        if (isReading) {
+        if (reading.isBusy()) {
             return;
         }
-        isReading = true;
-        KeyAccess access = keys.source();
         List<String> paths = fields();
         List<TreePath> unread =
                 keysOf(missing.stream().filter(this::lacksDigest).toList());
@@ -508,8 +507,8 @@ public final class DirectoryTableViewModel implements AutoCloseable {
                 .map(Digest::lease)
                 .filter(this::needsLease)
                 .collect(Collectors.toSet());
-        reading.request(
-                () -> {
+        reading.add(Read.ofVersions(
+                access -> {
                     Map<Key, Digest> found = new HashMap<>();
                     boolean isComplete = RowReads.read(
                             access, unread, isFlat, entry -> found.put(entry.key(), Digest.of(entry, paths)));
@@ -524,7 +523,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
                             isComplete);
                 },
                 batch -> store(missing, batch),
-                _ -> finish(Optional.of(Status.FAILED)));
+                () -> finish(Optional.of(Status.FAILED))));
     }
 
     private void store(List<TreeEntry> asked, Batch batch) {
@@ -591,8 +590,7 @@ public final class DirectoryTableViewModel implements AutoCloseable {
     }
 
     private void stopReading() {
-        reading.cancel();
-        isReading = false;
+        reading.cancelAll();
         sortedFrom = Optional.empty();
     }
 

@@ -1,11 +1,13 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.app.session.EventOrder;
-import io.e3fx.app.ui.Background;
+import io.e3fx.app.keys.live.LiveReads;
+import io.e3fx.app.keys.live.Read;
+import io.e3fx.app.keys.live.Reads;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.kv.KeyCount;
 import io.e3fx.client.kv.KeyEntry;
 import io.e3fx.client.kv.KeyValues;
+import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
@@ -19,15 +21,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Finds the shown v3 directories that deletes have emptied, by counting their keys in batches. To save requests, a directory
  * with n keys is counted again only after n deletes. Confined to the FX thread.
- *
- * @param <T> what the owner needs of an event
  */
-public final class EmptiedDirectories<T> {
+public final class EmptiedDirectories {
     /** The pause between two checks. */
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
@@ -43,18 +42,17 @@ public final class EmptiedDirectories<T> {
 
     private record Counts(List<KeyValues.Counted> counted, Emptied emptied) {}
 
-    private final Supplier<KeyAccess> source;
-    private final Background background;
-    private final EventOrder<T> order;
+    private final LiveReads live;
+    private final Reads reads;
     private final Predicate<TreePath> isShown;
-    private final BiConsumer<Emptied, List<T>> done;
+    private final BiConsumer<Emptied, List<Event>> done;
     /**
      * A lower bound on the number of keys below each directory: its last count, minus the deletes since that was requested.
      */
     private final Map<TreePath, Long> minKeys = new HashMap<>();
 
     private final Set<TreePath> doubtful = new LinkedHashSet<>();
-    private boolean isBusy;
+    private boolean isPausing;
 
     /**
      * Creates an instance that has no doubts yet.
@@ -62,15 +60,9 @@ public final class EmptiedDirectories<T> {
      * @param isShown whether the owner shows a path as a directory
      * @param done receives the empty directories, and the changes that have followed their check
      */
-    public EmptiedDirectories(
-            Supplier<KeyAccess> source,
-            Background background,
-            EventOrder<T> order,
-            Predicate<TreePath> isShown,
-            BiConsumer<Emptied, List<T>> done) {
-        this.source = source;
-        this.background = background;
-        this.order = order;
+    public EmptiedDirectories(LiveReads live, Predicate<TreePath> isShown, BiConsumer<Emptied, List<Event>> done) {
+        this.live = live;
+        reads = live.reads(Reads.Kind.SHOWN);
         this.isShown = isShown;
         this.done = done;
     }
@@ -87,7 +79,8 @@ public final class EmptiedDirectories<T> {
         key.ancestors().forEach(this::doubt);
     }
 
-    void doubt(TreePath directory) {
+    /** Notes that a directory may be empty. */
+    public void doubt(TreePath directory) {
         if (!doubtful.contains(directory) && mayBeEmpty(directory)) {
             doubtful.add(directory);
         }
@@ -97,53 +90,48 @@ public final class EmptiedDirectories<T> {
         return !directory.isRoot() && minKeys.getOrDefault(directory, 0L) <= 0 && isShown.test(directory);
     }
 
-    /** Forgets the counts, because deletes may have had no event. */
+    /** Forgets the counts and the check in flight, because deletes may have had no event. */
     public void forgetCounts() {
         minKeys.clear();
+        reads.cancelAll();
     }
 
     /** Checks the doubtful directories, now or after the previous check. Call it also about once a second. */
     public void check() {
-        if (isBusy) {
+        if (isPausing || reads.isBusy()) {
             return;
         }
         List<TreePath> directories = doubtful.stream().filter(this::mayBeEmpty).toList();
         doubtful.clear();
-        KeyAccess keys = source.get();
-        if (directories.isEmpty() || keys.revisions().isEmpty()) {
+        if (directories.isEmpty() || live.source().keys().revisions().isEmpty()) {
             return;
         }
-        isBusy = true;
         directories.forEach(directory -> minKeys.put(directory, 0L));
-        EventOrder<T>.Read read =
-                order.begin(directories.stream().reduce(TreePath::commonPath).orElseThrow());
-        long startNanos = background.scheduler().nanoTime();
-        background.poll(
-                () -> count(keys, directories),
-                read::end,
-                counts -> {
-                    // After a gap, the owner reads everything again.
-                    if (!read.hasGap()) {
-                        counted(directories, counts, read);
-                    }
-                    background.mailbox().postAfter(INTERVAL, () -> {
-                        isBusy = false;
-                        check();
-                    });
-                },
-                failure -> {
-                    if (!failure.is(EtcdException.Reason.PERMISSION_DENIED)) {
-                        doubtful.addAll(directories);
-                    }
-                    Duration pause = Collections.max(List.of(
-                            MIN_RETRY_INTERVAL,
-                            KeyCount.retryInterval(background.scheduler().since(startNanos))));
-                    // The owner's next tick repeats the check, so that a closed tab does not.
-                    background.mailbox().postAfter(pause, () -> isBusy = false);
-                });
+        reads.add(new Read<>(
+                directories.stream().reduce(TreePath::commonPath).orElseThrow(),
+                (keys, _) -> count(keys, directories),
+                response -> counted(directories, response),
+                failure -> failed(directories, failure)));
     }
 
-    private static Counts count(KeyAccess keys, List<TreePath> directories) throws EtcdException, InterruptedException {
+    private void failed(List<TreePath> directories, Read.Failure failure) {
+        if (!failure.cause().is(EtcdException.Reason.PERMISSION_DENIED)) {
+            doubtful.addAll(directories);
+        }
+        // The owner's next tick repeats the check, so that a closed tab does not.
+        pause(Collections.max(List.of(MIN_RETRY_INTERVAL, KeyCount.retryInterval(failure.took()))), () -> {});
+    }
+
+    private void pause(Duration wait, Runnable then) {
+        isPausing = true;
+        live.background().mailbox().postAfter(wait, () -> {
+            isPausing = false;
+            then.run();
+        });
+    }
+
+    private static Read.Result<Counts> count(KeyAccess keys, List<TreePath> directories)
+            throws EtcdException, InterruptedException {
         List<KeyValues.Counted> counted = keys.revisions()
                 .orElseThrow()
                 .countEach(
@@ -161,10 +149,13 @@ public final class EmptiedDirectories<T> {
                 ownKeys.put(TreePath.of(own.key().bytes(), separator), Optional.of(own));
             }
         }
-        return new Counts(counted, new Emptied(ownKeys, counted.getFirst().revision()));
+        long revision = counted.getFirst().revision();
+        return new Read.Result<>(new Counts(counted, new Emptied(ownKeys, revision)), revision);
     }
 
-    private void counted(List<TreePath> directories, Counts counts, EventOrder<T>.Read read) {
+    private void counted(List<TreePath> directories, Read.Response<Counts> response) {
+        pause(INTERVAL, this::check);
+        Counts counts = response.value();
         for (int i = 0; i < directories.size(); i++) {
             long keys = counts.counted().get(i).count().keys();
             minKeys.computeIfPresent(directories.get(i), (_, deleted) -> deleted + keys);
@@ -172,7 +163,7 @@ public final class EmptiedDirectories<T> {
         minKeys.values().removeIf(keys -> keys <= 0);
         Emptied emptied = counts.emptied();
         if (!emptied.ownKeys().isEmpty()) {
-            done.accept(emptied, read.after(emptied.revision()));
+            done.accept(emptied, response.later());
         }
     }
 }

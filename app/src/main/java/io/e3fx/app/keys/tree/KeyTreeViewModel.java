@@ -1,15 +1,14 @@
 package io.e3fx.app.keys.tree;
 
+import io.e3fx.app.keys.live.Follower;
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.page.Freshness;
 import io.e3fx.app.page.ShownTree;
-import io.e3fx.app.session.EventOrder;
 import io.e3fx.app.session.members.WatchUpdate;
-import io.e3fx.app.ui.Background;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.DirectoryNode;
 import io.e3fx.client.tree.Event;
-import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
@@ -18,10 +17,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -50,15 +47,11 @@ public final class KeyTreeViewModel implements ShownTree {
     /** An only child with more keys stays closed, because its listing could be long and the user has not asked for it. */
     private static final int MAX_UNASKED_KEYS = 1000;
 
-    /** How many changes are kept for the listings of a lagging v2 member. */
-    static final int REMEMBERED_CHANGES = 1000;
-
     private final TreePath top;
     private final ReadOnlyObjectWrapper<TreePath> viewTop;
 
-    private final AtomicReference<KeyAccess> source;
+    private final LiveReads live;
     private final DirectoryCounts counts;
-    private final EventOrder<KeyTree.Change> order;
     private final TreeLoader loader;
     private final RowPreviews previews;
     private final RowPoll poll;
@@ -78,11 +71,6 @@ public final class KeyTreeViewModel implements ShownTree {
     /** The directories that the user has expanded, until their listing shows whether they have only one child. */
     private final Set<TreePath> descending = new HashSet<>();
 
-    /** Whether a past revision is shown. If so, a directory stays expanded even at revisions where it is missing. */
-    private boolean isPast;
-
-    private boolean isNarrowed;
-
     private boolean isCovered;
 
     private boolean isHidden;
@@ -98,38 +86,36 @@ public final class KeyTreeViewModel implements ShownTree {
     public KeyTreeViewModel(
             TreePath top,
             Optional<Bytes> hiddenPrefix,
-            KeyAccess access,
-            Background background,
+            LiveReads live,
             Function<EtcdException, String> failureMessages) {
         tree = new ReadOnlyObjectWrapper<>(KeyTree.empty(hiddenPrefix));
         this.top = top;
         viewTop = new ReadOnlyObjectWrapper<>(top);
 
-        source = new AtomicReference<>(access);
-        order = new EventOrder<>(REMEMBERED_CHANGES, tree.get().placement()::change);
-        descendants = new Descendants(source::get, order, background, failureMessages, this::descendantsChanged);
+        this.live = live;
+        descendants = new Descendants(live, tree.get().placement(), failureMessages, this::descendantsChanged);
         selection = new TreeSelection(
-                viewTop::get, access.revisions().isPresent(), tree::get, descendants, lines::get, () -> isCovered);
+                viewTop::get,
+                live.current().revisions().isPresent(),
+                tree::get,
+                descendants,
+                lines::get,
+                () -> isCovered);
         tree.subscribe(selection::treeChanged);
         valueListeners.add(new ValueListener(selection::accept, () -> {}));
         loader = new TreeLoader(
                 top,
                 viewTop::get,
                 tree,
-                source::get,
-                background,
-                order,
+                live,
                 failureMessages,
                 this::listed,
                 directories -> changed(directories, Set.of()));
         previews = new RowPreviews(
-                source::get,
-                background,
-                load -> background.mailbox().postAfter(PREVIEW_PAUSE, load),
-                this::markerFound);
-
-        poll = new RowPoll(tree::get, order, source::get, background, loader);
-        counts = new DirectoryCounts(top, source::get, background, this::currentTree, previews, loader::lacksFirstRows);
+                live, load -> live.background().mailbox().postAfter(PREVIEW_PAUSE, load), this::markerFound);
+        poll = new RowPoll(live, tree::get, loader);
+        counts = new DirectoryCounts(top, live, this::currentTree, previews, loader::lacksFirstRows);
+        var _ = live.follow(new Updates());
     }
 
     private void markerFound(TreeEntry marker) {
@@ -214,12 +200,6 @@ public final class KeyTreeViewModel implements ShownTree {
 
     Descendants descendants() {
         return descendants;
-    }
-
-    /** Retries the loads that have failed, but not those that the user has cancelled. */
-    public void retryFailed() {
-        loader.retryFailed();
-        descendants.retryFailed();
     }
 
     /** The values and TTLs of the visible rows. */
@@ -355,9 +335,8 @@ public final class KeyTreeViewModel implements ShownTree {
                 .orElse(0);
     }
 
-    /** The source of the shown keys. */
-    KeyAccess source() {
-        return Objects.requireNonNull(source.get());
+    public LiveReads live() {
+        return live;
     }
 
     /** Passes the watch's events to the listener before the tree changes, and calls {@code reset} if values may differ at equal revisions. */
@@ -408,28 +387,6 @@ public final class KeyTreeViewModel implements ShownTree {
         descendants.reload();
     }
 
-    /** Switches to another source of keys and reloads everything. */
-    public void readFrom(KeyAccess keys) {
-        source.set(keys);
-        order.skipTo(0);
-        loader.restart();
-        reloadAll();
-    }
-
-    /** Switches to or from a past revision. Discards all rows, so that two revisions are never shown together. */
-    public void startOver(KeyAccess keys, boolean isPastRevision) {
-        isPast = isPastRevision;
-        isNarrowed = false;
-        Set<TreePath> forgotten = tree.get().loadedDirectories();
-        source.set(keys);
-        order.skipTo(0);
-        loader.clear();
-        counts.clear();
-        descendants.clear();
-        reloadAll();
-        changed(forgotten, Set.of());
-    }
-
     /** The changes since the displayed revision; empty unless a past revision is displayed. */
     public ChangeMarks marks() {
         return marks;
@@ -440,26 +397,9 @@ public final class KeyTreeViewModel implements ShownTree {
         changed(tree.get().loadedDirectories(), Set.of());
     }
 
-    /** Refreshes entries that may have changed without an event. Call about once a second. */
-    public void tick(Instant now) {
-        if (!isHidden) {
-            loader.rereads().tick(now);
-            descendants.readOverdue(now, previews::visible);
-            previews.tick();
-        }
-        loader.tick();
-        counts.update();
-        lastTick.set(now);
-    }
-
-    /** Changes with each {@link #tick}, so that a view can count down TTLs without a timer of its own. */
+    /** Changes with each tick, so that a view can count down TTLs without a timer of its own. */
     public ReadOnlyObjectProperty<Instant> lastTickProperty() {
         return lastTick.getReadOnlyProperty();
-    }
-
-    /** Whether rows that are not visible may be out of date, because the watch does not cover them. */
-    public boolean isNarrowed() {
-        return isNarrowed;
     }
 
     /** Sets whether the page is hidden. The rows of a hidden page are not polled. */
@@ -471,7 +411,7 @@ public final class KeyTreeViewModel implements ShownTree {
 
     /** Reads the visible rows again, if the watch does not keep them current. */
     public void refreshVisible() {
-        if (isNarrowed && !isHidden) {
+        if (live.isNarrowed() && !isHidden) {
             List<TreeEntry> rows = previews.visible();
             Stream<TreePath> shown = Stream.concat(
                     Stream.concat(Stream.of(top, viewTop.get()).distinct(), shownProperty().get().stream()),
@@ -483,7 +423,7 @@ public final class KeyTreeViewModel implements ShownTree {
 
     /** Returns the tree for uses that rely on all of its listings, which a narrowed watch does not maintain. */
     private KeyTree currentTree() {
-        return isNarrowed ? KeyTree.empty(Optional.empty()) : tree.get();
+        return live.isNarrowed() ? KeyTree.empty(Optional.empty()) : tree.get();
     }
 
     /** The loaded directories, or none if they may be outdated. */
@@ -492,38 +432,8 @@ public final class KeyTreeViewModel implements ShownTree {
         return isUpToDate ? currentTree() : KeyTree.empty(Optional.empty());
     }
 
-    /** Applies watch updates in order, with one UI update for all their events. */
-    public void accept(List<WatchUpdate> updates) {
-        List<Event> events = new ArrayList<>();
-        for (WatchUpdate update : updates) {
-            switch (update) {
-                case WatchUpdate.Changed changed -> events.add(changed.event());
-                case WatchUpdate.Reload reload -> {
-                    events.clear();
-                    order.skipTo(reload.etcdIndex());
-                    loader.markOutdated();
-                    reloadAll();
-                }
-                case WatchUpdate.Live _ -> {
-                    isNarrowed = false;
-                    loader.reloadOutdated();
-                }
-                case WatchUpdate.Narrowed narrowed -> {
-                    isNarrowed = true;
-                    order.forgetRecent();
-                    outdateCounts(narrowed.etcdIndex());
-                    refreshVisible();
-                }
-                case WatchUpdate.CatchingUp _, WatchUpdate.Stale _ -> {}
-            }
-        }
-        if (!events.isEmpty()) {
-            apply(events);
-        }
-    }
-
     private void apply(List<Event> events) {
-        List<KeyTree.Change> changes = events.stream().map(order::add).toList();
+        List<KeyTree.Change> changes = tree.get().placement().changes(events);
         events.forEach(counts::accept);
         valueListeners.forEach(listener -> listener.events().accept(events));
         KeyTree.Step step = loader.apply(changes);
@@ -543,27 +453,6 @@ public final class KeyTreeViewModel implements ShownTree {
         return !change.isRemoval() && isBelow && change.key().isAtOrBelow(directory);
     }
 
-    /**
-     * Applies a change that the root watch does not report: a write to a hidden key, or a TTL refresh. This method may
-     * be called before the watch has delivered the events of earlier changes.
-     */
-    public void acceptSilent(Event event) {
-        KeyTree.Change change = tree.get().placement().change(event);
-        TreePath key = change.key();
-        previews.noteTtl(event.node());
-        counts.accept(event);
-        // The response to the write is a read of the key, which later events may have overtaken.
-        EventOrder<KeyTree.Change>.Read written = order.begin(key);
-        written.end();
-        List<KeyTree.Change> later = written.after(event.revision());
-        descendants.accept(Stream.concat(Stream.of(change), later.stream()).toList());
-        loader.reread(Map.of(key, Optional.of(change.entry()).filter(_ -> !event.isDelete())), event.revision(), later);
-        if (!event.isDelete() && tree.get().isHidden(key)) {
-            loader.rereads().track(key);
-        }
-        changed(Set.of(key.parent()), Set.of(key));
-    }
-
     /** Has the visible directories counted again, as if a key had been created in each of them. */
     private void outdateCounts(long revision) {
         Stream.concat(
@@ -577,7 +466,8 @@ public final class KeyTreeViewModel implements ShownTree {
     private void closeGone(TreePath directory) {
         boolean isPartial =
                 tree.get().listed(directory).filter(rows -> !rows.isComplete()).isPresent();
-        if (isPast || isPartial || !directory.isAtOrBelow(top)) {
+        // In the past, a directory stays expanded even at revisions where it is missing.
+        if (live.source().isPast() || isPartial || !directory.isAtOrBelow(top)) {
             return;
         }
         expanded.collapseMissing(
@@ -613,5 +503,80 @@ public final class KeyTreeViewModel implements ShownTree {
                 expanded.isExpanded(viewTop.get()),
                 directory -> loader.contents(directory, marks),
                 expanded::expandedChildren));
+    }
+
+    private final class Updates implements Follower {
+        @Override
+        public void changed(List<Event> events) {
+            apply(events);
+        }
+
+        @Override
+        public void reload(Cause cause) {
+            if (cause == Cause.OTHER_REVISION) {
+                startOver();
+                return;
+            }
+            if (cause != Cause.REFRESH) {
+                loader.markOutdated();
+            }
+            reloadAll();
+        }
+
+        /** Discards all rows, so that two revisions are never shown together. */
+        private void startOver() {
+            Set<TreePath> forgotten = tree.get().loadedDirectories();
+            loader.clear();
+            counts.clear();
+            descendants.clear();
+            reloadAll();
+            KeyTreeViewModel.this.changed(forgotten, Set.of());
+        }
+
+        @Override
+        public void recover() {
+            loader.retryFailed();
+            descendants.retryFailed();
+        }
+
+        @Override
+        public void watchChanged(WatchUpdate update) {
+            if (update instanceof WatchUpdate.Live) {
+                loader.reloadOutdated();
+            } else if (update instanceof WatchUpdate.Narrowed narrowed && live.isNarrowed()) {
+                outdateCounts(narrowed.etcdIndex());
+                refreshVisible();
+            }
+        }
+
+        @Override
+        public void written(Event write, List<Event> later) {
+            Placement placement = tree.get().placement();
+            KeyTree.Change change = placement.change(write);
+            TreePath key = change.key();
+            previews.noteTtl(write.node());
+            counts.accept(write);
+            descendants.accept(Stream.concat(Stream.of(change), placement.changes(later).stream())
+                    .toList());
+            loader.reread(
+                    Map.of(key, Optional.of(change.entry()).filter(_ -> !write.isDelete())), write.revision(), later);
+            if (!write.isDelete() && tree.get().isHidden(key)) {
+                loader.rereads().track(key);
+            }
+            KeyTreeViewModel.this.changed(Set.of(key.parent()), Set.of(key));
+        }
+
+        /** Refreshes the entries that may have changed without an event. */
+        @Override
+        public void tick(Instant now) {
+            if (!isHidden) {
+                loader.rereads().tick(now);
+                descendants.readOverdue(now, previews::visible);
+                previews.tick();
+            }
+            loader.tick();
+            counts.update();
+            lastTick.set(now);
+        }
     }
 }

@@ -5,6 +5,7 @@ import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -72,6 +73,10 @@ enum Placement {
     /** Converts an event of this API. */
     KeyTree.Change change(Event event) {
         return new KeyTree.Change(entry(event.storedNode()), event.isDelete(), event.revision());
+    }
+
+    List<KeyTree.Change> changes(List<Event> events) {
+        return events.stream().map(this::change).toList();
     }
 
     /** Returns the row of a node that has no keys below it. */

@@ -1,15 +1,15 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.app.session.EventOrder;
-import io.e3fx.app.ui.Background;
-import io.e3fx.client.tree.KeyAccess;
+import io.e3fx.app.keys.live.LiveReads;
+import io.e3fx.app.keys.live.Read;
+import io.e3fx.app.keys.live.Reads;
+import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess.Lookup;
 import io.e3fx.client.tree.Listing;
 import io.e3fx.client.tree.TreePath;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,17 +56,14 @@ final class Rereads {
 
     interface Receiver {
         /** Receives what was found at a path, and the changes that have followed. */
-        void accept(TreePath path, Lookup found, List<KeyTree.Change> later);
+        void accept(TreePath path, Lookup found, List<Event> later);
     }
 
-    private final Supplier<KeyAccess> access;
-    private final Background background;
+    private final Reads reads;
     private final Supplier<KeyTree> tree;
-    private final EventOrder<KeyTree.Change> order;
     private final Receiver done;
     private final Consumer<TreePath> readDirectory;
     private final Set<TreePath> hidden = new LinkedHashSet<>();
-    private final Set<TreePath> running = new HashSet<>();
     private final Map<TreePath, Instant> nextTimes = new HashMap<>();
     private Instant nextHidden = Instant.MIN;
 
@@ -76,17 +73,9 @@ final class Rereads {
      * @param done receives the result of each successful read
      * @param readDirectory reloads a whole directory
      */
-    Rereads(
-            Supplier<KeyAccess> access,
-            Background background,
-            Supplier<KeyTree> tree,
-            EventOrder<KeyTree.Change> order,
-            Receiver done,
-            Consumer<TreePath> readDirectory) {
-        this.access = access;
-        this.background = background;
+    Rereads(LiveReads live, Supplier<KeyTree> tree, Receiver done, Consumer<TreePath> readDirectory) {
+        reads = live.reads(Reads.Kind.SHOWN);
         this.tree = tree;
-        this.order = order;
         this.done = done;
         this.readDirectory = readDirectory;
     }
@@ -147,7 +136,8 @@ final class Rereads {
                 return;
             }
             for (TreePath key : keys) {
-                if (running.size() < MAX_IN_FLIGHT && nextTimes.putIfAbsent(key, now.plus(OVERDUE_INTERVAL)) == null) {
+                if (reads.scopes().count() < MAX_IN_FLIGHT
+                        && nextTimes.putIfAbsent(key, now.plus(OVERDUE_INTERVAL)) == null) {
                     read(key);
                 }
             }
@@ -165,27 +155,20 @@ final class Rereads {
     }
 
     private void read(TreePath key) {
-        if (!running.add(key)) {
+        reads.add(Read.ofLookup(key, keys -> keys.lookUp(key, Listing.NONE), response -> show(key, response), _ -> {}));
+    }
+
+    private void show(TreePath key, Read.Response<Lookup> response) {
+        if (response.isBehind()) {
+            // The row is probably newer.
             return;
         }
-        EventOrder<KeyTree.Change>.Read changes = order.begin(key);
-        background.poll(
-                () -> access.get().lookUp(key, Listing.NONE),
-                () -> {
-                    running.remove(key);
-                    changes.end();
-                },
-                result -> {
-                    if (result.node().isEmpty()) {
-                        hidden.remove(key);
-                    }
-                    if (isRenewed(key, result)) {
-                        nextTimes.remove(key);
-                    }
-                    if (!changes.hasGap() && !changes.isBehind(result.revision())) {
-                        done.accept(key, result, changes.after(result.revision()));
-                    }
-                },
-                _ -> {});
+        if (response.value().node().isEmpty()) {
+            hidden.remove(key);
+        }
+        if (isRenewed(key, response.value())) {
+            nextTimes.remove(key);
+        }
+        done.accept(key, response.value(), response.later());
     }
 }

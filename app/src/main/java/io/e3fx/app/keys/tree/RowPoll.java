@@ -1,11 +1,12 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.app.session.EventOrder;
-import io.e3fx.app.ui.Background;
-import io.e3fx.app.ui.Latest;
+import io.e3fx.app.keys.live.LiveReads;
+import io.e3fx.app.keys.live.Read;
+import io.e3fx.app.keys.live.Reads;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.Listing;
@@ -34,29 +35,19 @@ final class RowPoll {
     private static final int MAX_CHANGED_ROWS = 2_000;
 
     private final Supplier<KeyTree> tree;
-    private final EventOrder<KeyTree.Change> order;
-    private final Supplier<KeyAccess> source;
     private final TreeLoader loader;
-    private final Latest reading;
-    private Optional<EventOrder<KeyTree.Change>.Read> inFlight = Optional.empty();
+    private final Reads reads;
     private Runnable next = () -> {};
 
-    RowPoll(
-            Supplier<KeyTree> tree,
-            EventOrder<KeyTree.Change> order,
-            Supplier<KeyAccess> source,
-            Background background,
-            TreeLoader loader) {
+    RowPoll(LiveReads live, Supplier<KeyTree> tree, TreeLoader loader) {
         this.tree = tree;
-        this.order = order;
-        this.source = source;
         this.loader = loader;
-        reading = new Latest(background);
+        reads = live.reads(Reads.Kind.SHOWN);
     }
 
     /** Refreshes these rows and the first rows of these directories, after the poll that is in flight. */
     void start(List<TreePath> directories, List<TreeEntry> rows) {
-        if (inFlight.isPresent()) {
+        if (reads.isBusy()) {
             next = () -> start(directories, rows);
             return;
         }
@@ -66,29 +57,25 @@ final class RowPoll {
         rows.forEach(row -> starts.computeIfAbsent(row.key().parent(), _ -> new TreeSet<>())
                 .add(row.key().bytes()));
         starts.keySet().removeIf(directory -> tree.get().directory(directory).isEmpty());
-        KeyAccess keys = source.get();
-        EventOrder<KeyTree.Change>.Read changes = order.begin(TreePath.ROOT);
-        inFlight = Optional.of(changes);
         next = () -> {};
-        reading.request(
-                () -> read(keys, starts),
-                windows -> finished(() -> windows.forEach(window -> apply(window, changes.after(window.revision)))),
-                _ -> finished(() -> starts.keySet().forEach(directory -> loader.polled(directory, false))));
+        reads.add(new Read<>(
+                TreePath.ROOT,
+                (keys, _) -> read(keys, starts),
+                response -> {
+                    response.value().forEach(window -> apply(window, response.later()));
+                    next.run();
+                },
+                _ -> {
+                    starts.keySet().forEach(directory -> loader.polled(directory, false));
+                    next.run();
+                }));
     }
 
     void cancel() {
-        reading.cancel();
-        inFlight.ifPresent(EventOrder.Read::end);
-        inFlight = Optional.empty();
+        reads.cancelAll();
     }
 
-    private void finished(Runnable update) {
-        update.run();
-        cancel();
-        next.run();
-    }
-
-    private static List<Window> read(KeyAccess keys, Map<TreePath, NavigableSet<Bytes>> starts)
+    private static Read.Result<List<Window>> read(KeyAccess keys, Map<TreePath, NavigableSet<Bytes>> starts)
             throws EtcdException, InterruptedException {
         List<Window> windows = new ArrayList<>();
         for (Map.Entry<TreePath, NavigableSet<Bytes>> directory : starts.entrySet()) {
@@ -102,14 +89,17 @@ final class RowPoll {
                 first = window.isFull() ? directory.getValue().higher(window.lastKey()) : null;
             }
         }
-        return windows;
+        return new Read.Result<>(windows, windows.isEmpty() ? 0 : windows.getFirst().revision);
     }
 
-    private void apply(Window window, List<KeyTree.Change> later) {
+    private void apply(Window window, List<Event> events) {
+        List<Event> later = events.stream()
+                .filter(event -> event.revision() > window.revision)
+                .toList();
         tree.get().directory(window.directory).ifPresent(loaded -> apply(window, loaded.children(), later));
     }
 
-    private void apply(Window window, Children shown, List<KeyTree.Change> later) {
+    private void apply(Window window, Children shown, List<Event> later) {
         List<TreePath> gone = new ArrayList<>();
         shown.forEachWhile(
                 TreePath.of(window.first, window.directory.separator()),

@@ -1,6 +1,8 @@
 package io.e3fx.app.keys.tree;
 
-import io.e3fx.app.ui.Background;
+import io.e3fx.app.keys.live.LiveReads;
+import io.e3fx.app.keys.live.Read;
+import io.e3fx.app.keys.live.Reads;
 import io.e3fx.app.ui.LeaseCountdowns;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
@@ -57,8 +59,7 @@ public final class RowPreviews {
 
     private record Batch(Map<TreePath, TreeEntry> entries, int largestValueBytes) {}
 
-    private final Supplier<KeyAccess> access;
-    private final Background background;
+    private final Reads reads;
     private final Executor afterPause;
     private final Consumer<TreeEntry> directoryFound;
     private final LeaseCountdowns leases;
@@ -67,9 +68,7 @@ public final class RowPreviews {
     private List<TreeEntry> lastVisible = List.of();
     private int batchSize = MAX_KEYS_PER_REQUEST;
     private int ticksUntilRetry;
-    private int generation;
     private boolean isScheduled;
-    private boolean isReading;
     private boolean isHidden;
 
     /**
@@ -80,16 +79,12 @@ public final class RowPreviews {
      * @param directoryFound receives each key that turns out to represent a directory. The web tool e3w marks such keys
      *     with a special value.
      */
-    RowPreviews(
-            Supplier<KeyAccess> access,
-            Background background,
-            Executor afterPause,
-            Consumer<TreeEntry> directoryFound) {
-        this.access = access;
-        this.background = background;
+    RowPreviews(LiveReads live, Executor afterPause, Consumer<TreeEntry> directoryFound) {
+        reads = live.reads(Reads.Kind.SHOWN);
         this.afterPause = afterPause;
         this.directoryFound = directoryFound;
-        this.leases = new LeaseCountdowns(ids -> access.get().leaseTimes(ids), background, this::responded);
+        this.leases =
+                new LeaseCountdowns(ids -> live.source().keys().leaseTimes(ids), live.background(), this::responded);
     }
 
     public Subscription add(Viewport viewport) {
@@ -146,7 +141,10 @@ public final class RowPreviews {
      * snapshot restore the same revision may have a different value.
      */
     void invalidateAll() {
-        generation++;
+        if (reads.isBusy()) {
+            reads.cancelAll();
+            schedule();
+        }
         ticksUntilRetry = 0;
         previews.clear();
         leases.invalidateAll();
@@ -203,7 +201,7 @@ public final class RowPreviews {
                 .flatMap(entry -> preview(entry).stream())
                 .filter(TreeEntry::isDirectory)
                 .forEach(directoryFound);
-        if (!isReading) {
+        if (!reads.isBusy()) {
             read(visible.stream()
                     .filter(this::needsValue)
                     .map(Version::of)
@@ -218,26 +216,16 @@ public final class RowPreviews {
         if (wanted.isEmpty()) {
             return;
         }
-        isReading = true;
-        int started = generation;
-        var _ = background.request(
-                () -> fetch(wanted),
-                batch -> finished(started, () -> store(wanted, batch)),
-                _ -> finished(started, () -> ticksUntilRetry = RETRY_TICKS));
-    }
-
-    private void finished(int startedGeneration, Runnable update) {
-        isReading = false;
-        if (startedGeneration == generation) {
-            update.run();
-        }
-        responded();
+        reads.add(Read.ofVersions(keys -> fetch(keys, wanted), batch -> store(wanted, batch), () -> {
+            ticksUntilRetry = RETRY_TICKS;
+            responded();
+        }));
     }
 
     /** Reads the values of the given keys. Runs on a background thread. */
-    private Batch fetch(List<Version> wanted) throws EtcdException, InterruptedException {
-        List<KeyEntry> found = access.get()
-                .readAll(wanted.stream().map(version -> version.key().key()).toList());
+    private static Batch fetch(KeyAccess keys, List<Version> wanted) throws EtcdException, InterruptedException {
+        List<KeyEntry> found =
+                keys.readAll(wanted.stream().map(version -> version.key().key()).toList());
         Map<TreePath, TreeEntry> entries = new HashMap<>();
         int largest = 1;
         for (KeyEntry entry : found) {
@@ -268,6 +256,7 @@ public final class RowPreviews {
         while (previews.size() > MAX_CACHED) {
             previews.pollFirstEntry();
         }
+        responded();
     }
 
     /**

@@ -1,10 +1,11 @@
 package io.e3fx.app.keys.tree;
 
+import io.e3fx.app.keys.live.LiveReads;
+import io.e3fx.app.keys.live.Read;
 import io.e3fx.app.page.Freshness;
-import io.e3fx.app.session.EventOrder;
-import io.e3fx.app.ui.Background;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.DirectoryNode;
+import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.KeyAccess.Lookup;
 import io.e3fx.client.tree.KeyRow;
@@ -34,8 +35,7 @@ public final class TreeLoader {
     private final Consumer<Set<TreePath>> onChanged;
     private final DirectoryLoads loads;
     private final Rereads rereads;
-    private final EmptiedDirectories<KeyTree.Change> emptied;
-    private final Background background;
+    private final EmptiedDirectories emptied;
     /** The placeholder row of each directory whose load failed, was cancelled or found too many children. */
     private final Map<TreePath, TreeRow> placeholders = new HashMap<>();
     /** The directories that must be reloaded because the watch may have missed events. */
@@ -47,29 +47,19 @@ public final class TreeLoader {
             TreePath top,
             Supplier<TreePath> viewTop,
             ObjectProperty<KeyTree> tree,
-            Supplier<KeyAccess> source,
-            Background background,
-            EventOrder<KeyTree.Change> order,
+            LiveReads live,
             Function<EtcdException, String> failureMessages,
             Consumer<TreePath> onListed,
             Consumer<Set<TreePath>> onChanged) {
         this.top = top;
-        this.background = background;
         this.viewTop = viewTop;
         this.tree = tree;
         this.failureMessages = failureMessages;
         this.onListed = onListed;
         this.onChanged = onChanged;
-        loads = new DirectoryLoads(
-                (directory, listing) -> source.get().lookUp(directory, listing),
-                background,
-                order,
-                this::progressed,
-                this::loaded,
-                this::notLoaded);
-        rereads = new Rereads(
-                source, background, tree::get, order, this::found, directory -> loads.enqueueLast(Set.of(directory)));
-        emptied = new EmptiedDirectories<>(source, background, order, this::mayVanish, this::emptied);
+        loads = new DirectoryLoads(live, KeyAccess::lookUp, new Listings());
+        rereads = new Rereads(live, tree::get, this::found, directory -> loads.enqueueLast(Set.of(directory)));
+        emptied = new EmptiedDirectories(live, this::mayVanish, this::emptied);
     }
 
     Rereads rereads() {
@@ -151,16 +141,10 @@ public final class TreeLoader {
         onChanged.accept(directories);
     }
 
-    /** Marks all loaded directories as outdated, because the watch has skipped changes. */
+    /** Marks all loaded directories as outdated, because the watch has skipped changes or the source is another one. */
     void markOutdated() {
         emptied.forgetCounts();
         outdated.addAll(tree.get().loadedDirectories());
-    }
-
-    /** Restarts the reads in flight, because the key source has changed. */
-    void restart() {
-        loads.restart();
-        markOutdated();
     }
 
     /** Records the outcome of polling a directory's visible rows. */
@@ -176,13 +160,6 @@ public final class TreeLoader {
     void reloadOutdated() {
         loads.enqueueLast(Set.copyOf(outdated));
         updateFreshness();
-    }
-
-    private void reloadIfOutdated(TreePath directory) {
-        if (outdated.contains(directory)) {
-            loads.enqueueLast(Set.of(directory));
-            updateFreshness();
-        }
     }
 
     void clear() {
@@ -235,7 +212,7 @@ public final class TreeLoader {
         return isShown && !top.isAtOrBelow(directory);
     }
 
-    private void emptied(EmptiedDirectories.Emptied result, List<KeyTree.Change> later) {
+    private void emptied(EmptiedDirectories.Emptied result, List<Event> later) {
         Map<TreePath, Optional<TreeEntry>> rows = new HashMap<>();
         result.ownKeys()
                 .forEach((path, own) -> rows.put(path, own.map(key -> Placement.V3.entry(new KeyRow(path, key)))));
@@ -281,40 +258,10 @@ public final class TreeLoader {
                 .orElseGet(() -> new TreeRow.Nothing(directory, TreeRow.Reason.EMPTY));
     }
 
-    /** Shows a partial listing, unless the directory already has a complete listing or at least as many rows. */
-    private void progressed(TreePath directory, DirectoryLoads.FirstRows first) {
-        int shown =
-                tree.get().listed(directory).map(rows -> rows.children().size()).orElse(0);
-        if (tree.get().directory(directory).isEmpty() && first.children().size() > shown) {
-            // The revision of a partial listing is not known yet.
-            show(directory, new KeyTree.Directory(0, first.children(), false), first.later());
-        }
-        changed(directory);
-    }
-
     private void show(TreePath directory, KeyTree.Directory listing, List<KeyTree.Change> later) {
         tree.set(tree.get().loaded(directory, listing, later));
         checkEmptied(later);
         onListed.accept(directory);
-    }
-
-    private void loaded(TreePath directory, DirectoryLoads.Loaded loaded) {
-        placeholders.remove(directory);
-        outdated.remove(directory);
-        Lookup lookup = loaded.lookup();
-        if (lookup.node().isPresent() && loaded.isTooMany()) {
-            placeholders.put(directory, new TreeRow.Nothing(directory, TreeRow.Reason.TOO_MANY));
-        } else if (lookup.node().orElse(null) instanceof DirectoryNode) {
-            show(directory, new KeyTree.Directory(lookup.revision(), loaded.children(), true), loaded.later());
-            rereads.directoryLoaded(directory);
-        } else {
-            foundNoDirectory(directory, lookup, loaded.later());
-        }
-        if (loaded.isBehind()) {
-            outdated.add(directory);
-            background.mailbox().postAfter(EventOrder.RETRY_PAUSE, () -> reloadIfOutdated(directory));
-        }
-        changed(directory, directory.parent());
     }
 
     /** If the directory has appeared since the read, its rows follow from the changes alone. */
@@ -337,24 +284,17 @@ public final class TreeLoader {
         }
     }
 
-    private void notLoaded(TreePath directory, EtcdException failure) {
-        placeholders.remove(directory);
-        if (tree.get().directory(directory).isEmpty()) {
-            placeholders.put(directory, new TreeRow.Unreadable(directory, failureMessages.apply(failure)));
-        }
-        changed(directory, directory.parent());
-    }
-
     private void changed(TreePath... directories) {
         onChanged.accept(Set.copyOf(List.of(directories)));
     }
 
-    private void found(TreePath path, Lookup lookup, List<KeyTree.Change> later) {
+    private void found(TreePath path, Lookup lookup, List<Event> later) {
         reread(Map.of(path, lookup.node().map(TreeEntry::of)), lookup.revision(), later);
     }
 
     /** See {@link KeyTree#reread}. */
-    void reread(Map<TreePath, Optional<TreeEntry>> rows, long revision, List<KeyTree.Change> later) {
+    void reread(Map<TreePath, Optional<TreeEntry>> rows, long revision, List<Event> events) {
+        List<KeyTree.Change> later = changes(events);
         KeyTree.Step step = tree.get().reread(rows, revision, later);
         tree.set(step.tree());
         checkEmptied(later);
@@ -372,6 +312,58 @@ public final class TreeLoader {
             boolean isLoading =
                     outdated.stream().anyMatch(path -> loads.progress(path).isPresent());
             freshness.set(isLoading ? Freshness.RELOADING : Freshness.OUTDATED);
+        }
+    }
+
+    private List<KeyTree.Change> changes(List<Event> events) {
+        return tree.get().placement().changes(events);
+    }
+
+    private final class Listings implements DirectoryLoads.Receiver {
+        /** Shows a partial listing, unless the directory already has a complete listing or at least as many rows. */
+        @Override
+        public void progressed(TreePath directory, Children first, List<Event> later) {
+            int shown = tree.get()
+                    .listed(directory)
+                    .map(rows -> rows.children().size())
+                    .orElse(0);
+            if (tree.get().directory(directory).isEmpty() && first.size() > shown) {
+                // The revision of a partial listing is not known yet.
+                show(directory, new KeyTree.Directory(0, first, false), changes(later));
+            }
+            changed(directory);
+        }
+
+        @Override
+        public void loaded(TreePath directory, Read.Response<DirectoryLoads.Loaded> response) {
+            placeholders.remove(directory);
+            outdated.remove(directory);
+            DirectoryLoads.Loaded loaded = response.value();
+            Lookup lookup = loaded.lookup();
+            if (lookup.node().isPresent() && loaded.isTooMany()) {
+                placeholders.put(directory, new TreeRow.Nothing(directory, TreeRow.Reason.TOO_MANY));
+            } else if (lookup.node().orElse(null) instanceof DirectoryNode) {
+                show(
+                        directory,
+                        new KeyTree.Directory(lookup.revision(), loaded.children(), true),
+                        changes(response.later()));
+                rereads.directoryLoaded(directory);
+            } else {
+                foundNoDirectory(directory, lookup, changes(response.later()));
+            }
+            if (response.isBehind()) {
+                outdated.add(directory);
+            }
+            changed(directory, directory.parent());
+        }
+
+        @Override
+        public void failed(TreePath directory, EtcdException failure) {
+            placeholders.remove(directory);
+            if (tree.get().directory(directory).isEmpty()) {
+                placeholders.put(directory, new TreeRow.Unreadable(directory, failureMessages.apply(failure)));
+            }
+            changed(directory, directory.parent());
         }
     }
 }

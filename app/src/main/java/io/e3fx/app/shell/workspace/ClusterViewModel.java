@@ -8,6 +8,7 @@ import io.e3fx.app.cluster.timeline.TimelineViewModel;
 import io.e3fx.app.keys.changes.TasksViewModel;
 import io.e3fx.app.keys.changes.UndoViewModel;
 import io.e3fx.app.keys.editor.EditorViewModel;
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.keys.tabs.KeyTabsViewModel;
 import io.e3fx.app.keys.tabs.TabsSync;
 import io.e3fx.app.keys.tree.Browsing;
@@ -78,6 +79,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     private final TasksViewModel tasks;
     private final UndoViewModel changes;
     private final ReadOnlyObjectWrapper<KeySource> source;
+    private final LiveReads live;
     private final KeyTreeViewModel keys;
     private final EditorViewModel editor;
     private final KeyTabsViewModel tabs;
@@ -143,22 +145,15 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
                 context.background(),
                 context.clock(),
                 this::acceptSilent);
-        source = new ReadOnlyObjectWrapper<>(new KeySource.Live(access()));
-        keys = new KeyTreeViewModel(
-                session.access().start(),
-                access().hiddenPrefix(),
-                access(),
-                context.background(),
-                context.failureMessages());
-        editor = new EditorViewModel(access(), context.background(), context.clock(), new TreeDirectories(keys));
+        live = new LiveReads(access(), context.background());
+        source = new ReadOnlyObjectWrapper<>(live.source());
+        keys = new KeyTreeViewModel(session.access().start(), access().hiddenPrefix(), live, context.failureMessages());
+        editor = new EditorViewModel(live, context.clock(), new TreeDirectories(keys));
         // The editor must first get the events that have changed the tree.
         subscriptions.add(keys.subscribe((_, _) -> mailbox.post(editor::followTree)));
         writeTimes = new WriteTimes(context.clock(), ZoneId.systemDefault());
-        onWatchUpdates(writeTimes::accept);
-        onWatchUpdates(editor::accept);
         subscriptions.add(recoveries::clear);
-        onRecovery(editor::recover);
-        onRecovery(keys::retryFailed);
+        onRecovery(live::recover);
         tabs = new KeyTabsViewModel(editor::draftKeys);
         subscriptions.add(new TabsSync(keys, tabs, editor).follow());
         subscriptions.add(editor.stateProperty().subscribe((_, _) -> openKey().ifPresent(keys.selection()::noteSeen)));
@@ -203,12 +198,7 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         if (next.equals(source())) {
             return;
         }
-        if (next.isPast() || source().isPast()) {
-            keys.startOver(next.keys(), next.isPast());
-        } else {
-            keys.readFrom(next.keys());
-        }
-        editor.readFrom(next);
+        live.readFrom(next);
         source.set(next);
     }
 
@@ -511,9 +501,8 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
     }
 
     private void acceptWatchUpdates(List<WatchUpdate> updates) {
-        if (!source().isPast()) {
-            keys.accept(updates);
-        }
+        writeTimes.accept(updates);
+        live.accept(updates);
         listeners.forEach(listener -> listener.accept(updates));
         boolean hadOutage = false;
         for (WatchUpdate update : updates) {
@@ -536,8 +525,10 @@ public final class ClusterViewModel implements ShownCluster, AutoCloseable {
         if (access().hiddenPrefix().isEmpty() && !session.has(Trait.SILENT_REFRESH)) {
             return;
         }
-        keys.acceptSilent(event);
-        listeners.forEach(listener -> listener.accept(List.of(new WatchUpdate.Changed(event))));
+        List<WatchUpdate> updates = List.of(new WatchUpdate.Changed(event));
+        writeTimes.accept(updates);
+        live.acceptSilent(event);
+        listeners.forEach(listener -> listener.accept(updates));
     }
 
     @Override

@@ -52,20 +52,17 @@ final class KeysViewModel implements AutoCloseable {
         this.refreshPermissions = refreshPermissions;
         PageContext context = cluster.context();
         keys = cluster.keys();
-        table = new DirectoryTableViewModel(keys, cluster.browsingProperty(), context.background());
+        table = new DirectoryTableViewModel(keys, cluster.browsingProperty());
         search = new SearchViewModel(
-                cluster::source,
+                keys.live(),
                 keys::upToDateTree,
                 context.choices()::encryption,
-                cluster.session().access().separator(),
-                context.background());
-        ticker = new Ticker(context.clock(), TICK, ticks, () -> {
-            keys.tick(context.clock().instant());
-            search.tick();
-        });
-        cluster.onWatchUpdates(search::accept);
-        cluster.onRecovery(search::recover);
-        subscriptions.add(cluster.sourceProperty().subscribe((_, _) -> search.sourceChanged()));
+                cluster.session().access().separator());
+        ticker = new Ticker(
+                context.clock(),
+                TICK,
+                ticks,
+                () -> keys.live().tick(context.clock().instant()));
     }
 
     /** Call it after the editor's view was built, which must show a key before it replaces the table. */
@@ -95,10 +92,8 @@ final class KeysViewModel implements AutoCloseable {
 
     /** Reloads the tree, the editor, the permissions and the search results. */
     void refresh() {
-        keys.reloadAll();
-        cluster.editor().reload();
+        keys.live().refresh();
         refreshPermissions.run();
-        search.refresh();
         if (cluster.statusProperty().get().needsLogin()) {
             cluster.session().reconnect();
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.e3fx.app.keys.browser.ColumnWidths.Column;
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.keys.tree.Children;
 import io.e3fx.app.keys.tree.DirectoryTableViewModel;
@@ -60,9 +61,11 @@ class ColumnHeaderTest {
         Texts texts = Texts.load();
         Background background = new Background(_ -> {}, new FxMailbox(Scheduler.SYSTEM, _ -> {}));
         KeyTreeViewModel keys = new KeyTreeViewModel(
-                TreePath.ROOT, Optional.empty(), new KitKeys(kit, ApiVersion.V3), background, Object::toString);
-        DirectoryTableViewModel rows =
-                new DirectoryTableViewModel(keys, new SimpleObjectProperty<>(Browsing.NONE), background);
+                TreePath.ROOT,
+                Optional.empty(),
+                new LiveReads(new KitKeys(kit, ApiVersion.V3), background),
+                Object::toString);
+        DirectoryTableViewModel rows = new DirectoryTableViewModel(keys, new SimpleObjectProperty<>(Browsing.NONE));
         table = new ChildTable(keys, texts, InstantSource.fixed(Instant.EPOCH), _ -> {}, rows);
         header = new ColumnHeader(table, rows, columns, texts);
         header.update();

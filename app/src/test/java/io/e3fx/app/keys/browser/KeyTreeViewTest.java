@@ -4,6 +4,7 @@ import static io.e3fx.app.keys.tree.KeyNodes.key;
 import static io.e3fx.app.keys.tree.KeyNodes.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.keys.tree.KeyNodes;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.TreeLine;
@@ -48,8 +49,7 @@ class KeyTreeViewTest {
     private final KeyTreeViewModel model = new KeyTreeViewModel(
             TreePath.ROOT,
             Optional.empty(),
-            keys,
-            new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+            new LiveReads(keys, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run))),
             Object::toString);
     private KeyTreeView view;
 
@@ -66,7 +66,7 @@ class KeyTreeViewTest {
         keys.put("/a/d", "2");
         robot.interact(() -> model.reveal(TreePath.of("/a/b/c")));
         keys.put("/a/new", "3");
-        robot.interact(() -> model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex()))));
+        robot.interact(() -> model.live().accept(List.of(new WatchUpdate.Reload(keys.etcdIndex()))));
         assertThat(lines()).containsExactly("/", "/a", "/a/b", "/a/b/c", "/a/d", "/a/new");
         assertThat(selected().orElseThrow()).isEqualTo("/a/b/c");
     }
@@ -126,12 +126,13 @@ class KeyTreeViewTest {
     @Test
     void eventsAddAndRemoveLines(FxRobot robot) {
         robot.interact(() -> model.open(TreePath.ROOT));
-        robot.interact(() -> model.accept(List.of(
-                new WatchUpdate.Changed(keys.put("/a", "1")),
-                new WatchUpdate.Changed(keys.put("/d/x", "1")),
-                new WatchUpdate.Changed(keys.put("/b", "1")))));
+        robot.interact(() -> model.live()
+                .accept(List.of(
+                        new WatchUpdate.Changed(keys.put("/a", "1")),
+                        new WatchUpdate.Changed(keys.put("/d/x", "1")),
+                        new WatchUpdate.Changed(keys.put("/b", "1")))));
         assertThat(lines()).containsExactly("/", "/d", "/a", "/b");
-        robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(keys.delete("/a")))));
+        robot.interact(() -> model.live().accept(List.of(new WatchUpdate.Changed(keys.delete("/a")))));
         assertThat(lines()).containsExactly("/", "/d", "/b");
     }
 
@@ -139,7 +140,7 @@ class KeyTreeViewTest {
     void deletedKeyIsDeselected(FxRobot robot) {
         keys.put("/a", "1");
         robot.interact(() -> model.reveal(TreePath.of("/a")));
-        robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(keys.delete("/a")))));
+        robot.interact(() -> model.live().accept(List.of(new WatchUpdate.Changed(keys.delete("/a")))));
         assertThat(selected()).isEmpty();
         robot.interact(() -> model.select(Optional.of(TreePath.ROOT)));
         assertThat(selected().orElseThrow()).isEqualTo("/");
@@ -156,7 +157,7 @@ class KeyTreeViewTest {
                 .<WatchUpdate>mapToObj(
                         i -> new WatchUpdate.Changed(set(key("/big/n%06d".formatted(i), "v", revision + 1 + i))))
                 .toList();
-        robot.interact(() -> model.accept(changes));
+        robot.interact(() -> model.live().accept(changes));
         assertThat(fxCpuTime().minus(before)).isLessThan(Duration.ofSeconds(5));
         assertThat(view.control().lines().size()).isEqualTo(2 + MANY + 1000);
     }

@@ -2,6 +2,7 @@ package io.e3fx.app.keys.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.keys.tree.KeyNodes;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.TreeLine;
@@ -47,8 +48,7 @@ class LinesPaneTest {
     private final KeyTreeViewModel model = new KeyTreeViewModel(
             TreePath.ROOT,
             Optional.empty(),
-            keys,
-            new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+            new LiveReads(keys, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run))),
             Object::toString);
     private KeyTreeView view;
     private LinesPane lines;

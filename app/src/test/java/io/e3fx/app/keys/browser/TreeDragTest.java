@@ -2,6 +2,7 @@ package io.e3fx.app.keys.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.keys.tree.Browsing;
 import io.e3fx.app.keys.tree.DirectoryTableViewModel;
 import io.e3fx.app.keys.tree.KeyNodes;
@@ -52,7 +53,7 @@ class TreeDragTest implements TreeDrops {
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
     private final KeyTreeViewModel model =
-            new KeyTreeViewModel(TreePath.ROOT, Optional.empty(), keys, background, Object::toString);
+            new KeyTreeViewModel(TreePath.ROOT, Optional.empty(), new LiveReads(keys, background), Object::toString);
     private final List<List<String>> prepared = new ArrayList<>();
     private final AtomicInteger started = new AtomicInteger();
     private boolean isPreparing;
@@ -101,7 +102,7 @@ class TreeDragTest implements TreeDrops {
         keys.put("/b/c/below", "1");
         robot.interact(() -> {
             DirectoryTableViewModel table =
-                    new DirectoryTableViewModel(model, new SimpleObjectProperty<>(Browsing.NONE), background);
+                    new DirectoryTableViewModel(model, new SimpleObjectProperty<>(Browsing.NONE));
             model.select(Optional.of(TreePath.ROOT));
             table.setAllLevels(true);
             table.update(true);

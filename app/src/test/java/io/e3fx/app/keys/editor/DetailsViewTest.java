@@ -3,6 +3,7 @@ package io.e3fx.app.keys.editor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.LayoutCheck;
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
@@ -36,7 +37,8 @@ class DetailsViewTest {
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
-    private final EditorViewModel model = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
+    private final EditorViewModel model =
+            new EditorViewModel(new LiveReads(keys, background), kit.clock(), _ -> Optional.empty());
 
     /** Shows the details pane at the width that it initially has in the smallest window. */
     @Start

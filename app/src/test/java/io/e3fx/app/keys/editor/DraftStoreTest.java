@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.drafts.DraftLimits;
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.keys.tree.KeyNodes;
 import io.e3fx.app.session.RecordedFiles;
 import io.e3fx.app.session.connection.Origin;
@@ -124,7 +125,8 @@ class DraftStoreTest {
 
     @Test
     void reportsDraftsBeyondTheLimit() {
-        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
+        EditorViewModel editor =
+                new EditorViewModel(new LiveReads(keys, background), kit.clock(), _ -> Optional.empty());
         DraftLimits two = new DraftLimits(2, 1_000);
         new Drafts(home, background, two, Duration.ofSeconds(1)).join("one", "one", Ownership.LOCAL, editor, listener);
         type(editor, "/b", "1");
@@ -142,7 +144,8 @@ class DraftStoreTest {
     void flushReportsUnstoredDraftOfClosedTabOnce() throws IOException {
         Path obstacle = Files.createFile(home.resolve("local"));
         Drafts drafts = new Drafts(home, background);
-        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
+        EditorViewModel editor =
+                new EditorViewModel(new LiveReads(keys, background), kit.clock(), _ -> Optional.empty());
         Subscription tab = drafts.join("local", "id", Ownership.LOCAL, editor, listener);
         type(editor, "/lost", "1");
         type(join(drafts), "/stored", "2");
@@ -171,7 +174,8 @@ class DraftStoreTest {
 
     @Test
     void rejectsEditingAtTheDraftLimit() {
-        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
+        EditorViewModel editor =
+                new EditorViewModel(new LiveReads(keys, background), kit.clock(), _ -> Optional.empty());
         for (int number = 0; number < DraftLimits.DEFAULTS.maxDrafts(); number++) {
             type(editor, "/k" + number, "mine");
         }
@@ -191,7 +195,8 @@ class DraftStoreTest {
     @Test
     void retriesFailedDiskWriteAndWarnsOnce() throws Exception {
         Path blocked = Files.writeString(home.resolve("one"), "a file where the folder should be");
-        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
+        EditorViewModel editor =
+                new EditorViewModel(new LiveReads(keys, background), kit.clock(), _ -> Optional.empty());
         new Drafts(home, background, DraftLimits.DEFAULTS, Duration.ofMillis(50))
                 .join("one", "one", Ownership.LOCAL, editor, listener);
         type(editor, "/a", "1");
@@ -229,9 +234,11 @@ class DraftStoreTest {
     @Test
     void draftsOfClosedTabMoveToAnotherTabEvenIfOpenedLater() {
         Drafts drafts = new Drafts(home, background);
-        EditorViewModel first = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
+        EditorViewModel first =
+                new EditorViewModel(new LiveReads(keys, background), kit.clock(), _ -> Optional.empty());
         Subscription page = drafts.join("one", "one", Ownership.LOCAL, first, listener);
-        EditorViewModel second = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
+        EditorViewModel second =
+                new EditorViewModel(new LiveReads(keys, background), kit.clock(), _ -> Optional.empty());
         Subscription other = drafts.join("one", "one", Ownership.LOCAL, second, listener);
         type(first, "/k", "mine");
         page.unsubscribe();
@@ -253,7 +260,8 @@ class DraftStoreTest {
         type(open("one"), "/k", "mine");
 
         for (String clusterId : List.of("one", "after-reset")) {
-            EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
+            EditorViewModel editor =
+                    new EditorViewModel(new LiveReads(keys, background), kit.clock(), _ -> Optional.empty());
             new Drafts(home, background).join("local", clusterId, Ownership.LOCAL, editor, listener);
             assertThat(editor.draftKeys()).containsExactly(TreePath.of("/k"));
         }
@@ -329,7 +337,8 @@ class DraftStoreTest {
 
     /** Simulates a restart of the app, with a remote cluster as its only connection. */
     private EditorViewModel openAt(String addresses) {
-        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
+        EditorViewModel editor =
+                new EditorViewModel(new LiveReads(keys, background), kit.clock(), _ -> Optional.empty());
         Ownership only = new Ownership(Origin.at(addresses), List.of(), List.of(), List.of());
         new Drafts(home, background).join("one", "one", only, editor, listener);
         return editor;
@@ -340,7 +349,8 @@ class DraftStoreTest {
     }
 
     private EditorViewModel join(Drafts drafts) {
-        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
+        EditorViewModel editor =
+                new EditorViewModel(new LiveReads(keys, background), kit.clock(), _ -> Optional.empty());
         drafts.join("one", "one", Ownership.LOCAL, editor, listener);
         return editor;
     }
@@ -365,7 +375,8 @@ class DraftStoreTest {
 
     /** Simulates a restart of the app. */
     private EditorViewModel open(String clusterId) {
-        EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
+        EditorViewModel editor =
+                new EditorViewModel(new LiveReads(keys, background), kit.clock(), _ -> Optional.empty());
         new Drafts(home, background).join(clusterId, clusterId, Ownership.LOCAL, editor, listener);
         return editor;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.editor.DraftTransaction.Obstacle;
 import io.e3fx.app.keys.editor.DraftTransaction.Result;
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.keys.tree.KeyNodes;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
@@ -30,7 +31,8 @@ class DraftTransactionTest {
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
-    private final EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
+    private final EditorViewModel editor =
+            new EditorViewModel(new LiveReads(keys, background), kit.clock(), _ -> Optional.empty());
 
     @Test
     void writesNothingIfOneKeyHasChangedUnseen() {

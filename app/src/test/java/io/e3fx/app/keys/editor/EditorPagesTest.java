@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.drafts.Draft;
 import io.e3fx.app.keys.editor.EditorPages.Page;
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
@@ -26,7 +27,8 @@ class EditorPagesTest {
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
-    private final EditorViewModel editor = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
+    private final LiveReads live = new LiveReads(keys, background);
+    private final EditorViewModel editor = new EditorViewModel(live, kit.clock(), _ -> Optional.empty());
     private final EditorPages pages = new EditorPages(editor, background);
 
     @Test
@@ -47,7 +49,7 @@ class EditorPagesTest {
     @Test
     void showsServerDiffOnlyDuringConflict() {
         edit("/k", "mine");
-        editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs"))));
+        live.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs"))));
         pages.showTheirChange();
         assertThat(page()).isInstanceOf(Page.TheirChange.class);
         editor.overwrite();
@@ -57,7 +59,7 @@ class EditorPagesTest {
     @Test
     void savingMergedValueOverwritesServerValue() {
         edit("/k", "a\nb\nmine\n", "a\nb\nc\n");
-        editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\nb\nc\n"))));
+        live.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\nb\nc\n"))));
         pages.merge();
         assertThat(merge().stateProperty().get())
                 .isInstanceOfSatisfying(
@@ -71,7 +73,7 @@ class EditorPagesTest {
     @Test
     void resumesMergeWhenItsKeyIsSelectedAgain() {
         edit("/k", "mine\n", "base\n");
-        editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\n"))));
+        live.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\n"))));
         pages.merge();
         merge().resolve(Resolution.BOTH);
         MergeViewModel before = merge();
@@ -84,13 +86,13 @@ class EditorPagesTest {
     @Test
     void resumesMergeAfterRestart() {
         edit("/k", "1 mine\nb\nc\nd\n2 mine\n", "1\nb\nc\nd\n2\n");
-        editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "1 theirs\nb\nc\nd\n2 theirs\n"))));
+        live.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "1 theirs\nb\nc\nd\n2 theirs\n"))));
         pages.merge();
         assertThat(storedDraft().merge()).as("no manual action").isEmpty();
         merge().resolve(Resolution.BOTH);
         merge().type("by hand\n" + text());
         String before = text();
-        EditorViewModel next = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
+        EditorViewModel next = new EditorViewModel(new LiveReads(keys, background), kit.clock(), _ -> Optional.empty());
         try (EditorPages nextPages = new EditorPages(next, background)) {
             next.restore(List.of(storedDraft()));
             next.select(Optional.of(TreePath.of("/k")));
@@ -116,7 +118,7 @@ class EditorPagesTest {
     @Test
     void discardsCancelledMerge() {
         edit("/k", "mine\n", "base\n");
-        editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\n"))));
+        live.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\n"))));
         pages.merge();
         merge().resolve(Resolution.BOTH);
         assertThat(storedDraft().merge()).isPresent();
@@ -127,7 +129,7 @@ class EditorPagesTest {
     @Test
     void closingEditorKeepsUnfinishedMergeInDraft() {
         edit("/k", "mine\n", "base\n");
-        editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\n"))));
+        live.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs\n"))));
         pages.merge();
         merge().resolve(Resolution.BOTH);
         pages.close();

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.editor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.drafts.Draft;
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.keys.tree.KeyNodes;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
@@ -35,11 +36,9 @@ class EditorViewModelTest {
     private final TestKit kit = new TestKit();
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
-    private final EditorViewModel editor = new EditorViewModel(
-            keys,
-            new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
-            kit.clock(),
-            _ -> Optional.empty());
+    private final LiveReads live =
+            new LiveReads(keys, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)));
+    private final EditorViewModel editor = new EditorViewModel(live, kit.clock(), _ -> Optional.empty());
 
     @ParameterizedTest
     @EnumSource
@@ -69,8 +68,7 @@ class EditorViewModelTest {
     void selectingAlreadyKnownDirectorySendsNoRead() {
         KeyNode directory = KeyNodes.directory("/large", 3);
         EditorViewModel withKnownDirectory = new EditorViewModel(
-                keys,
-                new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+                new LiveReads(keys, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run))),
                 kit.clock(),
                 key -> Optional.of(directory).filter(known -> known.path().equals(key)));
         withKnownDirectory.select(Optional.of(TreePath.of("/large")));
@@ -159,7 +157,7 @@ class EditorViewModelTest {
         editor.type(Bytes.of("mine"));
         editor.select(Optional.of(TreePath.of("/other")));
         assertThat(editor.draftKeys()).isEqualTo(Set.of(TreePath.of("/k")));
-        editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs"))));
+        live.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "theirs"))));
         editor.select(Optional.of(TreePath.of("/k")));
         assertThat(editor.stateProperty().get()).isInstanceOfSatisfying(EditState.Editing.class, editing -> {
             assertThat(editing.draft()).isEqualTo(Bytes.of("mine"));
@@ -203,7 +201,7 @@ class EditorViewModelTest {
         editor.select(Optional.of(TreePath.of("/k")));
         editor.edit();
         editor.type(Bytes.of("\uFFFD"));
-        editor.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
+        live.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
         editor.recreate();
         assertThat(keys.value("/k")).isEmpty();
         editor.saveAnyway();
@@ -216,7 +214,7 @@ class EditorViewModelTest {
         editor.select(Optional.of(TreePath.of("/k")));
         editor.edit();
         editor.type(Bytes.of("mine"));
-        editor.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
+        live.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
         editor.recreate();
         assertThat(keys.value("/k")).contains("mine");
     }
@@ -228,7 +226,7 @@ class EditorViewModelTest {
         editor.select(Optional.of(TreePath.of("/k")));
         editor.keepOpen(List.of(TreePath.of("/k"), TreePath.of("/other")));
         editor.select(Optional.of(TreePath.of("/other")));
-        editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "new"))));
+        live.accept(List.of(new WatchUpdate.Changed(keys.put("/k", "new"))));
         List<EditState> states = new ArrayList<>();
         editor.stateProperty().subscribe(now -> states.add(now));
         states.clear();
@@ -303,8 +301,7 @@ class EditorViewModelTest {
         keys.use(ApiVersion.V2);
         keys.put("/k", "old", Duration.ofSeconds(100));
         EditorViewModel skewed = new EditorViewModel(
-                keys,
-                new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+                new LiveReads(keys, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run))),
                 () -> kit.clock().instant().plusSeconds(skewSeconds),
                 _ -> Optional.empty());
         skewed.select(Optional.of(TreePath.of("/k")));
@@ -329,11 +326,9 @@ class EditorViewModelTest {
                 work.remove().run();
             }
         };
-        EditorViewModel queued = new EditorViewModel(
-                keys,
-                new Background(work::add, new FxMailbox(kit.clock(), Runnable::run)),
-                kit.clock(),
-                _ -> Optional.empty());
+        LiveReads queuedReads =
+                new LiveReads(keys, new Background(work::add, new FxMailbox(kit.clock(), Runnable::run)));
+        EditorViewModel queued = new EditorViewModel(queuedReads, kit.clock(), _ -> Optional.empty());
         queued.select(Optional.of(TreePath.of("/k")));
         settle.run();
         queued.edit();
@@ -377,7 +372,7 @@ class EditorViewModelTest {
         queued.type(Bytes.of(stored + "a: 3"));
         queued.save();
         queued.select(Optional.empty());
-        queued.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
+        queuedReads.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
         settle.run();
         assertThat(reports).containsExactly("edited", "Conflict");
     }
@@ -396,7 +391,7 @@ class EditorViewModelTest {
     void recreatingV2KeyReportsThatAnotherClientAlreadyCreatedIt() {
         keys.use(ApiVersion.V2);
         draft("/k");
-        editor.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
+        live.accept(List.of(new WatchUpdate.Changed(keys.delete("/k"))));
         keys.put("/k", "theirs");
         editor.recreate();
         assertThat(editing().note())
@@ -421,7 +416,7 @@ class EditorViewModelTest {
                 calls.add("merged");
             }
         });
-        editor.accept(List.of(new WatchUpdate.Changed(keys.put("/k", status(1, 3), Duration.ofSeconds(60)))));
+        live.accept(List.of(new WatchUpdate.Changed(keys.put("/k", status(1, 3), Duration.ofSeconds(60)))));
         editor.save();
         assertThat(keys.value("/k")).contains(status(2, 3));
         assertThat(keys.node("/k").flatMap(KeyNode::expiration)).isPresent();
@@ -457,8 +452,7 @@ class EditorViewModelTest {
     void saveFinishesOrReportsAfterAnotherKeyIsOpened(boolean conflicts) {
         Queue<Runnable> work = new ArrayDeque<>();
         EditorViewModel slow = new EditorViewModel(
-                keys,
-                new Background(work::add, new FxMailbox(kit.clock(), Runnable::run)),
+                new LiveReads(keys, new Background(work::add, new FxMailbox(kit.clock(), Runnable::run))),
                 kit.clock(),
                 _ -> Optional.empty());
         List<EditState.Note> reported = new ArrayList<>();

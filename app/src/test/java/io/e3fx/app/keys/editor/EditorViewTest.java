@@ -2,6 +2,7 @@ package io.e3fx.app.keys.editor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
@@ -42,7 +43,8 @@ class EditorViewTest implements EditorActions {
 
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
-    private final EditorViewModel model = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
+    private final LiveReads live = new LiveReads(keys, background);
+    private final EditorViewModel model = new EditorViewModel(live, kit.clock(), _ -> Optional.empty());
     private final FakeOwnChanges own = new FakeOwnChanges();
     private EditorView view;
 
@@ -203,7 +205,7 @@ class EditorViewTest implements EditorActions {
     void updatesBannerOnceAuthorOfChangeIsKnown(FxRobot robot) {
         edit(robot, "green", "red");
         Event event = keys.put("/k", "blue");
-        robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(event))));
+        robot.interact(() -> live.accept(List.of(new WatchUpdate.Changed(event))));
         assertThat(shown(robot)).contains("Modified by another client");
         robot.interact(() -> own.recordOwnChange(event, "with Undo"));
         assertThat(shown(robot)).contains("Modified by you");
@@ -228,7 +230,7 @@ class EditorViewTest implements EditorActions {
         });
         Event removal = keys.deleteTree("/d");
         own.recordOwnChange(removal, "in a bulk delete");
-        robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(removal))));
+        robot.interact(() -> live.accept(List.of(new WatchUpdate.Changed(removal))));
         robot.clickOn("#editor-notice");
         assertThat(shown(robot))
                 .contains("Deleted by you")
@@ -240,7 +242,7 @@ class EditorViewTest implements EditorActions {
         keys.use(ApiVersion.V2);
         edit(robot, "green", "red");
         Event end = keys.expire("/k");
-        robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(end))));
+        robot.interact(() -> live.accept(List.of(new WatchUpdate.Changed(end))));
         assertThat(shown(robot)).contains("The key has expired");
     }
 
@@ -254,7 +256,7 @@ class EditorViewTest implements EditorActions {
     }
 
     private void theyWrite(FxRobot robot, String value) {
-        robot.interact(() -> model.accept(List.of(new WatchUpdate.Changed(keys.put("/k", value)))));
+        robot.interact(() -> live.accept(List.of(new WatchUpdate.Changed(keys.put("/k", value)))));
     }
 
     private static String shown(FxRobot robot) {

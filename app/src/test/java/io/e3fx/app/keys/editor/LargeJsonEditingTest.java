@@ -2,6 +2,7 @@ package io.e3fx.app.keys.editor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.app.ui.FxMailbox;
@@ -43,7 +44,8 @@ class LargeJsonEditingTest {
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final Queue<Runnable> work = new ArrayDeque<>();
     private final Background background = new Background(work::add, new FxMailbox(Scheduler.SYSTEM, Runnable::run));
-    private final EditorViewModel model = new EditorViewModel(keys, background, kit.clock(), _ -> Optional.empty());
+    private final EditorViewModel model =
+            new EditorViewModel(new LiveReads(keys, background), kit.clock(), _ -> Optional.empty());
     private EditorView view;
 
     @Start

@@ -9,6 +9,7 @@ import io.e3fx.app.StallMeter;
 import io.e3fx.app.Stalls;
 import io.e3fx.app.format.DiffTexts;
 import io.e3fx.app.format.ValueChange;
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.shell.settings.Settings;
 import io.e3fx.app.shell.settings.Theme;
 import io.e3fx.app.ui.Background;
@@ -74,7 +75,7 @@ class ValueBenchmark {
     private final Background background = new Background(executor, FxMailbox.onPulse());
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
     private final EditorViewModel model =
-            new EditorViewModel(keys, background, InstantSource.system(), _ -> Optional.empty());
+            new EditorViewModel(new LiveReads(keys, background), InstantSource.system(), _ -> Optional.empty());
     private EditorView view;
 
     @Start

@@ -18,6 +18,8 @@ public final class ModelSearch {
         MAY_BE_OUTDATED
     }
 
+    private static final int MAX_VISIBLE_ROWS = 60;
+
     private final TreePath top;
     private final SearchViewModel model;
     private String text = "";
@@ -26,6 +28,18 @@ public final class ModelSearch {
     public ModelSearch(SearchViewModel model, TreePath top) {
         this.model = model;
         this.top = top;
+        model.values().setView(this::visible, this::redraw);
+        model.resultsProperty().subscribe((_, _) -> redraw());
+    }
+
+    private List<Hit> visible() {
+        return hits().stream().limit(MAX_VISIBLE_ROWS).toList();
+    }
+
+    private void redraw() {
+        if (model.omitsValues()) {
+            visible().forEach(model.values()::of);
+        }
     }
 
     public void search(String typed, boolean inValues) {

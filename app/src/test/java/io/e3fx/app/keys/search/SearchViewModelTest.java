@@ -2,6 +2,7 @@ package io.e3fx.app.keys.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.keys.search.Query.Place;
 import io.e3fx.app.keys.search.Search.End;
 import io.e3fx.app.keys.search.SearchInput.Choices;
@@ -49,17 +50,12 @@ class SearchViewModelTest {
             kit.clock().executor("test"),
             new FxMailbox(kit.clock(), kit.clock().track(pulses::add, this::runPulses)::execute));
     private final KitKeys keys = new KitKeys(kit, ApiVersion.V3);
-    private KeySource source = new KeySource.Live(keys);
+    private final LiveReads live = new LiveReads(keys, background);
     private final SearchViewModel model = new SearchViewModel(
-            () -> source,
-            () -> KeyTree.empty(Optional.of(V2Names.HIDDEN_PREFIX)),
-            () -> EncryptionKeys.NONE,
-            '/',
-            background);
+            live, () -> KeyTree.empty(Optional.of(V2Names.HIDDEN_PREFIX)), () -> EncryptionKeys.NONE, '/');
 
     private void use(ApiVersion api) {
         keys.use(api);
-        source = new KeySource.Live(keys);
     }
 
     private void runPulses() {
@@ -147,7 +143,7 @@ class SearchViewModelTest {
     }
 
     private void watch(Event event) {
-        model.accept(List.of(new WatchUpdate.Changed(event)));
+        live.accept(List.of(new WatchUpdate.Changed(event)));
     }
 
     private AtomicInteger countReads() {
@@ -323,7 +319,7 @@ class SearchViewModelTest {
         assertThat(found()).containsExactly("/d/two2");
         assertThat(type("tw")).containsExactly("/d/two2");
         keys.put("/d/twin", "");
-        model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        live.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         assertThat(model.resultsProperty().get().isOutdated()).isTrue();
         assertThat(type("tw")).containsExactly("/d/twin", "/d/two2");
     }
@@ -368,7 +364,7 @@ class SearchViewModelTest {
     @Test
     void keyNamedLikeDirectoryIsListedInsideItEvenIfNoChildMatches() {
         keys.put("/app/a", "");
-        model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
+        live.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
         keys.put("/app", "");
         Choices changed =
                 new Choices(SearchInput.Lifetime.ANY, SearchInput.Size.ANY, SearchInput.Change.SINCE_OPENED, false);
@@ -402,7 +398,7 @@ class SearchViewModelTest {
     @Test
     void searchAtPastRevisionIgnoresWatchEvents() {
         keys.put("/old", "");
-        source = new KeySource.Past(keys.etcdIndex(), keys);
+        live.readFrom(new KeySource.Past(keys.etcdIndex(), keys));
         type("old");
         watch(keys.delete("/old"));
         assertThat(found()).containsExactly("/old");
@@ -434,9 +430,9 @@ class SearchViewModelTest {
     @Test
     void filtersByChangeSincePageOpened() {
         keys.put("/old", "");
-        model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
+        live.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
         keys.put("/new", "");
-        model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
+        live.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
         Choices changed =
                 new Choices(SearchInput.Lifetime.ANY, SearchInput.Size.ANY, SearchInput.Change.SINCE_OPENED, false);
         search(new SearchInput(TreePath.ROOT, "", Case.IGNORED, Kind.WORDS, Place.NAMES, changed));

@@ -3,6 +3,7 @@ package io.e3fx.app.keys.tabs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.keys.editor.EditorViewModel;
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.keys.tabs.KeyTabs.Tab;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.ui.Background;
@@ -26,8 +27,9 @@ class TabsSyncTest {
     private final KitKeys access = new KitKeys(kit, ApiVersion.V3);
     private final Background background = new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run));
     private final KeyTreeViewModel keys =
-            new KeyTreeViewModel(TreePath.ROOT, Optional.empty(), access, background, Object::toString);
-    private final EditorViewModel editor = new EditorViewModel(access, background, kit.clock(), keys::knownDirectory);
+            new KeyTreeViewModel(TreePath.ROOT, Optional.empty(), new LiveReads(access, background), Object::toString);
+    private final EditorViewModel editor =
+            new EditorViewModel(new LiveReads(access, background), kit.clock(), keys::knownDirectory);
     private final KeyTabsViewModel tabs = new KeyTabsViewModel(editor::draftKeys);
 
     @BeforeEach

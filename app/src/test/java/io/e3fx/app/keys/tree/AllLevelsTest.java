@@ -2,6 +2,7 @@ package io.e3fx.app.keys.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.keys.tree.DirectoryTableViewModel.Status;
 import io.e3fx.app.keys.tree.TableOrder.Property;
 import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
@@ -92,7 +93,7 @@ class AllLevelsTest {
                 changeAtRandom(random);
             }
             List<String> live = versions();
-            tree.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+            tree.live().accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
             assertThat(live).as("step %d", step).isEqualTo(versions());
         }
     }
@@ -170,7 +171,7 @@ class AllLevelsTest {
         keys.write(new DirectoryWrite.Create(TreePath.of("/d/session").key(), Ttl.of(Duration.ofHours(1))));
         keys.put("/d/session/k", "1", Duration.ofSeconds(10));
         open();
-        tree.acceptSilent(keys.put("/d/_hidden/k", "1"));
+        tree.live().acceptSilent(keys.put("/d/_hidden/k", "1"));
         assertThat(names()).containsExactly("session", "session/k");
 
         keys.write(new Write.SetTtl(TreePath.of("/d/session/k").key(), new Ttl.Seconds(100), Guard.PRESENT));
@@ -207,8 +208,9 @@ class AllLevelsTest {
         keys.put("/d/a/k", "1");
         open();
         watch(keys.put("/d/a/deleted", "1"));
-        tree.accept(
-                List.of(new WatchUpdate.Narrowed(keys.cluster().endpoints().getFirst(), keys.etcdIndex(), Set.of())));
+        tree.live()
+                .accept(List.of(
+                        new WatchUpdate.Narrowed(keys.cluster().endpoints().getFirst(), keys.etcdIndex(), Set.of())));
         keys.delete("/d/a/deleted");
         assertThat(table.isFrozen()).isTrue();
 
@@ -227,7 +229,7 @@ class AllLevelsTest {
         assertThat(table.loadStatus()).containsInstanceOf(TreeRow.Unreadable.class);
 
         keys.member().start();
-        tree.retryFailed();
+        tree.live().recover();
 
         assertThat(names()).containsExactly("a/k");
     }
@@ -265,8 +267,9 @@ class AllLevelsTest {
     }
 
     private void open() {
-        tree = new KeyTreeViewModel(TreePath.ROOT, keys.hiddenPrefix(), keys, background, Object::toString);
-        table = new DirectoryTableViewModel(tree, new SimpleObjectProperty<>(Browsing.NONE), background);
+        tree = new KeyTreeViewModel(
+                TreePath.ROOT, keys.hiddenPrefix(), new LiveReads(keys, background), Object::toString);
+        table = new DirectoryTableViewModel(tree, new SimpleObjectProperty<>(Browsing.NONE));
         tree.open(TreePath.ROOT);
         tree.open(DIRECTORY);
         tree.select(Optional.of(DIRECTORY));
@@ -276,7 +279,7 @@ class AllLevelsTest {
     }
 
     private void watch(Event event) {
-        tree.accept(List.of(new WatchUpdate.Changed(event)));
+        tree.live().accept(List.of(new WatchUpdate.Changed(event)));
     }
 
     private List<String> sortedBy(TableOrder.By by) {

@@ -2,6 +2,7 @@ package io.e3fx.app.keys.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.keys.tree.DirectoryTableViewModel.Status;
 import io.e3fx.app.keys.tree.TableOrder.Property;
 import io.e3fx.app.session.members.WatchUpdate;
@@ -35,10 +36,10 @@ class DirectoryTableViewModelTest {
     private final Queue<Runnable> work = new ArrayDeque<>();
     private final Background background = new Background(work::add, new FxMailbox(kit.clock(), Runnable::run));
     private final V3Client client = new V3Client(cluster.endpoints(), kit.options());
-    private final KeyTreeViewModel tree =
-            new KeyTreeViewModel(TreePath.ROOT, Optional.empty(), client.keys(), background, Object::toString);
+    private final KeyTreeViewModel tree = new KeyTreeViewModel(
+            TreePath.ROOT, Optional.empty(), new LiveReads(client.keys(), background), Object::toString);
     private final DirectoryTableViewModel table =
-            new DirectoryTableViewModel(tree, new SimpleObjectProperty<>(Browsing.NONE), background);
+            new DirectoryTableViewModel(tree, new SimpleObjectProperty<>(Browsing.NONE));
 
     @Test
     void sortsByEachColumn() {
@@ -134,11 +135,12 @@ class DirectoryTableViewModelTest {
                 .toList();
         cluster.put("/d/0", "");
         open();
-        tree.accept(events.subList(1, events.size() - 1).stream()
-                .<WatchUpdate>map(WatchUpdate.Changed::new)
-                .toList());
+        tree.live()
+                .accept(events.subList(1, events.size() - 1).stream()
+                        .<WatchUpdate>map(WatchUpdate.Changed::new)
+                        .toList());
         assertThat(sortedBy(Property.NAME)).startsWith("0", "1", "2");
-        tree.accept(List.of(new WatchUpdate.Changed(events.getLast())));
+        tree.live().accept(List.of(new WatchUpdate.Changed(events.getLast())));
         assertThat(names()).startsWith("0", "1", "10");
         assertThat(table.status()).isEqualTo(Status.TOO_MANY_ROWS);
     }

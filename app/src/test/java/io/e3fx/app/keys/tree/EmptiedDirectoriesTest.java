@@ -2,12 +2,11 @@ package io.e3fx.app.keys.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.e3fx.app.session.EventOrder;
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
 import io.e3fx.client.ApiVersion;
-import io.e3fx.client.tree.Event;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.testkit.KitKeys;
 import io.e3fx.testkit.SentRequest;
@@ -30,8 +29,7 @@ class EmptiedDirectoriesTest {
     private final KeyTreeViewModel model = new KeyTreeViewModel(
             TreePath.ROOT,
             Optional.empty(),
-            keys,
-            new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+            new LiveReads(keys, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run))),
             Object::toString);
 
     @Test
@@ -42,7 +40,7 @@ class EmptiedDirectoriesTest {
 
         for (int i = 0; i < 20; i++) {
             assertThat(model.isDirectory(TreePath.of("/queue"))).isTrue();
-            model.accept(List.of(new WatchUpdate.Changed(keys.delete("/queue/%02d".formatted(i)))));
+            model.live().accept(List.of(new WatchUpdate.Changed(keys.delete("/queue/%02d".formatted(i)))));
             kit.clock().advance(Duration.ofSeconds(1));
         }
 
@@ -55,10 +53,8 @@ class EmptiedDirectoriesTest {
     @Test
     void waitsTenTimesAsLongAsAFailedCountTook() {
         Queue<Runnable> counts = new ArrayDeque<>();
-        EmptiedDirectories<Event> emptied = new EmptiedDirectories<>(
-                () -> keys,
-                new Background(counts::add, new FxMailbox(kit.clock(), Runnable::run)),
-                new EventOrder<>(0, event -> event),
+        EmptiedDirectories emptied = new EmptiedDirectories(
+                new LiveReads(keys, new Background(counts::add, new FxMailbox(kit.clock(), Runnable::run))),
                 _ -> true,
                 (_, _) -> {});
         emptied.doubt(TreePath.of("/queue"));
@@ -84,7 +80,7 @@ class EmptiedDirectoriesTest {
         keys.traffic().takeRequests();
 
         for (int i = 0; i < 100; i++) {
-            model.accept(List.of(new WatchUpdate.Changed(keys.delete("/locks/%02d/deep/owner".formatted(i)))));
+            model.live().accept(List.of(new WatchUpdate.Changed(keys.delete("/locks/%02d/deep/owner".formatted(i)))));
         }
         kit.clock().advance(Duration.ofSeconds(1));
 

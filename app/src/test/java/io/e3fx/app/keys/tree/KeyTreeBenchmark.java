@@ -7,6 +7,7 @@ import io.e3fx.app.Stalls;
 import io.e3fx.app.keys.browser.ColumnWidths;
 import io.e3fx.app.keys.browser.DirectoryView;
 import io.e3fx.app.keys.browser.KeyTreeView;
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.session.history.UnsupportedKeys;
 import io.e3fx.app.session.members.WatchUpdate;
 import io.e3fx.app.ui.Background;
@@ -63,11 +64,11 @@ class KeyTreeBenchmark {
     private final FxMailbox mailbox = FxMailbox.onPulse();
     private final GeneratedKeys keys = new GeneratedKeys();
     private final KeyTreeViewModel model = new KeyTreeViewModel(
-            TreePath.ROOT, Optional.empty(), keys, new Background(executor, mailbox), Object::toString);
-    private final DirectoryTableViewModel rows = new DirectoryTableViewModel(
-            model, new SimpleObjectProperty<>(Browsing.NONE), new Background(executor, FxMailbox.onPulse()));
-    private final Ticker ticker =
-            new Ticker(Scheduler.SYSTEM, Duration.ofSeconds(1), () -> model.tick(Scheduler.SYSTEM.instant()));
+            TreePath.ROOT, Optional.empty(), new LiveReads(keys, new Background(executor, mailbox)), Object::toString);
+    private final DirectoryTableViewModel rows =
+            new DirectoryTableViewModel(model, new SimpleObjectProperty<>(Browsing.NONE));
+    private final Ticker ticker = new Ticker(
+            Scheduler.SYSTEM, Duration.ofSeconds(1), () -> model.live().tick(Scheduler.SYSTEM.instant()));
     private long lastIndex = 10_000_000;
     private KeyTreeView view;
     private DirectoryView table;
@@ -217,7 +218,7 @@ class KeyTreeBenchmark {
 
     /** Sends a steady stream of watch events. Nine in ten update a key; the rest create or delete one. */
     private void storm(String directory, int count) {
-        FxBatch<WatchUpdate> updates = FxBatch.throttled(mailbox, model::accept);
+        FxBatch<WatchUpdate> updates = FxBatch.throttled(mailbox, model.live()::accept);
         long startedAt = System.nanoTime();
         int events = (int) (STORM.toSeconds() * EVENTS_PER_SECOND);
         for (int number = 0; number < events; number++) {

@@ -2,6 +2,7 @@ package io.e3fx.app.keys.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
 import io.e3fx.app.page.Freshness;
 import io.e3fx.app.session.members.WatchUpdate;
@@ -38,8 +39,7 @@ class KeyTreeViewModelTest {
     private final KeyTreeViewModel model = new KeyTreeViewModel(
             TreePath.ROOT,
             keys.hiddenPrefix(),
-            keys,
-            new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+            new LiveReads(keys, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run))),
             Object::toString);
 
     @Test
@@ -67,9 +67,9 @@ class KeyTreeViewModelTest {
         assertThat(app.isDirectory(TreePath.of("/app"))).isTrue();
         assertThat(app.isDirectory(TreePath.ROOT)).as("may be unreadable").isFalse();
         assertThat(app.linesProperty().get().indexOf(KeyNodes.line("/other"))).isNegative();
-        app.accept(List.of(new WatchUpdate.Changed(keys.put("/app/d/b", "3"))));
+        app.live().accept(List.of(new WatchUpdate.Changed(keys.put("/app/d/b", "3"))));
         assertThat(lines(app)).containsExactly("/app", "/app/d", "/app/d/a", "/app/d/b");
-        app.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        app.live().accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         assertThat(keys.takeReads()).containsExactlyInAnyOrder("/app", "/app/d");
     }
 
@@ -79,11 +79,11 @@ class KeyTreeViewModelTest {
         KeyTreeViewModel app = treeOf("/app");
         app.open(TreePath.of("/app"));
         assertThat(lines(app)).hasSize(2);
-        app.accept(List.of(new WatchUpdate.Changed(keys.put("/app/a", "1"))));
+        app.live().accept(List.of(new WatchUpdate.Changed(keys.put("/app/a", "1"))));
         assertThat(lines(app)).containsExactly("/app", "/app/a");
-        app.accept(List.of(new WatchUpdate.Changed(keys.deleteTree("/app"))));
+        app.live().accept(List.of(new WatchUpdate.Changed(keys.deleteTree("/app"))));
         assertThat(lines(app)).hasSize(2).startsWith("/app").doesNotContain("/app/a");
-        app.accept(List.of(new WatchUpdate.Changed(keys.put("/app/b", "1"))));
+        app.live().accept(List.of(new WatchUpdate.Changed(keys.put("/app/b", "1"))));
         assertThat(lines(app)).containsExactly("/app", "/app/b");
     }
 
@@ -91,8 +91,7 @@ class KeyTreeViewModelTest {
         return new KeyTreeViewModel(
                 TreePath.of(top),
                 keys.hiddenPrefix(),
-                keys,
-                new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run)),
+                new LiveReads(keys, new Background(Runnable::run, new FxMailbox(kit.clock(), Runnable::run))),
                 Object::toString);
     }
 
@@ -100,8 +99,9 @@ class KeyTreeViewModelTest {
     void showsWatchEventsWithoutReloading() {
         model.open(TreePath.ROOT);
         keys.takeReads();
-        model.accept(
-                List.of(new WatchUpdate.Changed(keys.put("/a", "1")), new WatchUpdate.Changed(keys.put("/b", "2"))));
+        model.live()
+                .accept(List.of(
+                        new WatchUpdate.Changed(keys.put("/a", "1")), new WatchUpdate.Changed(keys.put("/b", "2"))));
         assertThat(lines(model)).containsExactly("/", "/a", "/b");
         assertThat(keys.takeReads()).isEmpty();
     }
@@ -112,7 +112,7 @@ class KeyTreeViewModelTest {
         model.reveal(TreePath.of("/d/e/a"));
         keys.takeReads();
         keys.put("/d/e/b", "2");
-        model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        model.live().accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         assertThat(keys.takeReads()).containsExactlyInAnyOrder("/", "/d", "/d/e");
         assertThat(model.isOpen(TreePath.of("/d/e"))).isTrue();
         assertThat(model.selectedProperty().get()).contains(TreePath.of("/d/e/a"));
@@ -123,7 +123,7 @@ class KeyTreeViewModelTest {
     void listsEachDirectoryOfALaggingMemberOnceASecond() {
         keys.put("/d/e/a", "1");
         model.reveal(TreePath.of("/d/e/a"));
-        model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex() + 1)));
+        model.live().accept(List.of(new WatchUpdate.Reload(keys.etcdIndex() + 1)));
 
         for (int second = 0; second < 3; second++) {
             keys.takeReads();
@@ -146,11 +146,11 @@ class KeyTreeViewModelTest {
         model.loader().freshnessProperty().subscribe((_, now) -> states.add(now));
 
         keys.traffic().refuseNext(SentRequest::isRead);
-        model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        model.live().accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         assertThat(states).doesNotContain(Freshness.CURRENT).endsWith(Freshness.OUTDATED);
 
         keys.takeReads();
-        model.accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
+        model.live().accept(List.of(new WatchUpdate.Live(Endpoint.parse("http://a:1"), keys.etcdIndex())));
         assertThat(keys.takeReads()).as("only the one that failed").hasSize(1);
         assertThat(states).endsWith(Freshness.CURRENT);
     }
@@ -161,7 +161,7 @@ class KeyTreeViewModelTest {
         KeyTreeViewModel slow = slowModel(responses);
         slow.open(TreePath.ROOT);
         responses.remove().run();
-        slow.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        slow.live().accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         assertThat(slow.loader().freshnessProperty().get()).isEqualTo(Freshness.RELOADING);
         responses.remove().run();
         assertThat(slow.loader().freshnessProperty().get()).isEqualTo(Freshness.CURRENT);
@@ -174,11 +174,11 @@ class KeyTreeViewModelTest {
         keys.put("/a", "1");
         slow.open(TreePath.ROOT);
         keys.put("/b", "2");
-        slow.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        slow.live().accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        List<List<String>> shown = new ArrayList<>();
+        slow.linesProperty().subscribe((_, _) -> shown.add(lines(slow)));
         responses.remove().run();
-        assertThat(lines(slow)).containsExactly("/", "///remark");
-        responses.remove().run();
-        assertThat(lines(slow)).containsExactly("/", "/a", "/b");
+        assertThat(shown).containsOnly(List.of("/", "/a", "/b"));
         assertThat(responses).isEmpty();
     }
 
@@ -191,7 +191,7 @@ class KeyTreeViewModelTest {
         responses.remove().run();
         slow.open(TreePath.of("/d"));
         keys.put("/d/b", "2");
-        slow.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        slow.live().accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         while (!responses.isEmpty()) {
             responses.remove().run();
         }
@@ -204,7 +204,7 @@ class KeyTreeViewModelTest {
         keys.put("/d/a", "1");
         model.open(TreePath.ROOT);
         model.open(TreePath.of("/d"));
-        model.accept(List.of(new WatchUpdate.Changed(keys.deleteTree("/d"))));
+        model.live().accept(List.of(new WatchUpdate.Changed(keys.deleteTree("/d"))));
         assertThat(model.isOpen(TreePath.of("/d"))).isFalse();
     }
 
@@ -232,10 +232,10 @@ class KeyTreeViewModelTest {
         KeyTreeViewModel model = treeOf("/");
         model.reveal(TreePath.of("/d/_hidden"));
         assertThat(lines(model)).containsExactly("/", "/d", "/d/_hidden", "/d/a");
-        model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        model.live().accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
         assertThat(lines(model)).containsExactly("/", "/d", "/d/_hidden", "/d/a");
         keys.delete("/d/_hidden");
-        model.tick(kit.clock().instant());
+        model.live().tick(kit.clock().instant());
         assertThat(lines(model)).containsExactly("/", "/d", "/d/a");
     }
 
@@ -243,13 +243,13 @@ class KeyTreeViewModelTest {
     void underscoreKeyIsNotTreatedAsHiddenInV3() {
         List<Runnable> reads = new ArrayList<>();
         Background background = new Background(reads::add, new FxMailbox(kit.clock(), Runnable::run));
-        KeyTreeViewModel plain =
-                new KeyTreeViewModel(TreePath.ROOT, Optional.empty(), keys, background, Object::toString);
+        KeyTreeViewModel plain = new KeyTreeViewModel(
+                TreePath.ROOT, Optional.empty(), new LiveReads(keys, background), Object::toString);
         keys.put("/a", "1");
         plain.reveal(TreePath.of("/_gone"));
         reads.removeFirst().run();
-        plain.accept(List.of(new WatchUpdate.Changed(keys.put("/_gone", "1"))));
-        plain.tick(kit.clock().instant());
+        plain.live().accept(List.of(new WatchUpdate.Changed(keys.put("/_gone", "1"))));
+        plain.live().tick(kit.clock().instant());
         assertThat(lines(plain)).contains("/_gone");
         assertThat(reads).isEmpty();
 
@@ -265,14 +265,15 @@ class KeyTreeViewModelTest {
         Duration ttl = Duration.ofSeconds(5);
         Instant end = kit.clock().instant().plus(ttl);
         model.open(TreePath.ROOT);
-        model.accept(List.of(
-                new WatchUpdate.Changed(keys.put("/gone", "v", ttl)),
-                new WatchUpdate.Changed(keys.put("/refreshed", "v", ttl))));
+        model.live()
+                .accept(List.of(
+                        new WatchUpdate.Changed(keys.put("/gone", "v", ttl)),
+                        new WatchUpdate.Changed(keys.put("/refreshed", "v", ttl))));
         keys.put("/refreshed", "v");
         kit.clock().advance(ttl.plusSeconds(1));
-        model.tick(end.plusSeconds(1));
+        model.live().tick(end.plusSeconds(1));
         assertThat(lines(model)).containsExactly("/", "/gone", "/refreshed");
-        model.tick(end.plusSeconds(3));
+        model.live().tick(end.plusSeconds(3));
         assertThat(lines(model)).containsExactly("/", "/refreshed");
         assertThat(model.treeProperty()
                         .get()
@@ -289,7 +290,7 @@ class KeyTreeViewModelTest {
         model.open(TreePath.ROOT);
         for (int end = 10; end <= 20; end += 5) {
             keys.write(new Write.SetTtl(Key.of("/kept"), new Ttl.Seconds(end), Guard.PRESENT));
-            model.tick(kit.clock().instant().plusSeconds(end - 2));
+            model.live().tick(kit.clock().instant().plusSeconds(end - 2));
             assertThat(model.treeProperty()
                             .get()
                             .entry(TreePath.of("/kept"))
@@ -305,11 +306,11 @@ class KeyTreeViewModelTest {
         keys.put("/a", "1");
         model.open(TreePath.ROOT);
         WatchUpdate before = new WatchUpdate.Changed(keys.put("/b", "2"));
-        model.acceptSilent(keys.put("/_mine", "3"));
+        model.live().acceptSilent(keys.put("/_mine", "3"));
         assertThat(lines(model)).containsExactly("/", "/_mine", "/a");
-        model.accept(List.of(before));
+        model.live().accept(List.of(before));
         assertThat(lines(model)).containsExactly("/", "/_mine", "/a", "/b");
-        model.acceptSilent(keys.delete("/_mine"));
+        model.live().acceptSilent(keys.delete("/_mine"));
         assertThat(lines(model)).containsExactly("/", "/a", "/b");
     }
 
@@ -325,7 +326,7 @@ class KeyTreeViewModelTest {
         assertThat(model.selectedProperty().get()).contains(TreePath.of("/c"));
         model.selection().selectLine(KeyNodes.line("/b"), SelectMode.TOGGLE);
         assertThat(model.selectedKeys()).containsExactly(TreePath.of("/a"), TreePath.of("/c"));
-        model.accept(List.of(new WatchUpdate.Changed(keys.delete("/a"))));
+        model.live().accept(List.of(new WatchUpdate.Changed(keys.delete("/a"))));
         assertThat(model.selectedKeys()).containsExactly(TreePath.of("/c"));
         model.selection().selectSiblings();
         assertThat(model.selectedKeys()).containsExactly(TreePath.of("/b"), TreePath.of("/c"));
@@ -371,8 +372,7 @@ class KeyTreeViewModelTest {
         return new KeyTreeViewModel(
                 TreePath.ROOT,
                 keys.hiddenPrefix(),
-                keys,
-                new Background(Runnable::run, new FxMailbox(kit.clock(), responses::add)),
+                new LiveReads(keys, new Background(Runnable::run, new FxMailbox(kit.clock(), responses::add))),
                 Object::toString);
     }
 }

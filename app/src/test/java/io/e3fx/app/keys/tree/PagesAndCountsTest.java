@@ -2,8 +2,10 @@ package io.e3fx.app.keys.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
 import io.e3fx.app.page.Freshness;
+import io.e3fx.app.session.KeySource;
 import io.e3fx.app.session.connection.Clients;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.members.WatchUpdate;
@@ -50,8 +52,7 @@ class PagesAndCountsTest {
     private final KeyTreeViewModel model = new KeyTreeViewModel(
             TreePath.ROOT,
             Optional.empty(),
-            keys,
-            new Background(kit.clock().executor("test"), new FxMailbox(kit.clock(), results::add)),
+            new LiveReads(keys, new Background(kit.clock().executor("test"), new FxMailbox(kit.clock(), results::add))),
             Object::toString);
 
     @Test
@@ -87,7 +88,7 @@ class PagesAndCountsTest {
         watch(keys.put("/big/new/a", "v"));
         assertThat(rows().find(BIG.child("k000"))).isEmpty();
         long revision = keys.etcdIndex();
-        for (int i = 1; i <= KeyTreeViewModel.REMEMBERED_CHANGES; i++) {
+        for (int i = 1; i <= 1_000; i++) {
             watch(KeyNodes.set(KeyNodes.key("/busy", "v", revision + i)));
         }
         rest.release();
@@ -102,15 +103,15 @@ class PagesAndCountsTest {
         Hold rest = openFirstPage();
 
         keys.delete("/big/k000");
-        model.accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
-        settle();
-        assertThat(model.loader().freshnessProperty().get()).isEqualTo(Freshness.RELOADING);
         // The client resends a read once.
         keys.traffic().dropNextResponse(PagesAndCountsTest::isLaterPage);
         keys.traffic().dropNextResponse(PagesAndCountsTest::isLaterPage);
+        model.live().accept(List.of(new WatchUpdate.Reload(keys.etcdIndex())));
+        assertThat(model.loader().freshnessProperty().get()).isEqualTo(Freshness.RELOADING);
         rest.release();
         pass(5);
-        model.accept(List.of(new WatchUpdate.Live(keys.cluster().endpoints().getFirst(), keys.etcdIndex())));
+        model.live()
+                .accept(List.of(new WatchUpdate.Live(keys.cluster().endpoints().getFirst(), keys.etcdIndex())));
         settle();
 
         assertThat(rows().size()).isEqualTo(299);
@@ -180,7 +181,7 @@ class PagesAndCountsTest {
 
         assertThat(count(TreePath.ROOT))
                 .as("the budget rests after a slow count")
-                .contains(new KeyCount(3, Precision.OUTDATED));
+                .contains(new KeyCount(4, Precision.OUTDATED));
         assertThat(count(BIG)).contains(new KeyCount(2, Precision.EXACT));
         pass(2);
         assertThat(count(TreePath.ROOT)).contains(new KeyCount(4, Precision.EXACT));
@@ -190,8 +191,12 @@ class PagesAndCountsTest {
     void countsAtThePastRevision() {
         startCounting();
 
-        model.startOver(
-                ((V3Client) keys.cluster().otherClient(ApiVersion.V3)).at(2).keys(), true);
+        model.live()
+                .readFrom(new KeySource.Past(
+                        2,
+                        ((V3Client) keys.cluster().otherClient(ApiVersion.V3))
+                                .at(2)
+                                .keys()));
         assertThat(count(BIG)).isEmpty();
         pass(1);
 
@@ -207,7 +212,7 @@ class PagesAndCountsTest {
                 .withEnvironment(kit.environment())
                 .withCredentials(keys.cluster().addUser("ann", "/big/"), Accounts.UNKNOWN);
         try (ClusterClient client = Clients.open(ann, ann.options())) {
-            model.readFrom(client.keys());
+            model.live().readFrom(new KeySource.Live(client.keys()));
             pass(1);
 
             assertThat(count(BIG)).contains(new KeyCount(2, Precision.EXACT));
@@ -246,14 +251,14 @@ class PagesAndCountsTest {
     }
 
     private void watch(Event event) {
-        model.accept(List.of(new WatchUpdate.Changed(event)));
+        model.live().accept(List.of(new WatchUpdate.Changed(event)));
     }
 
     private void pass(int seconds) {
         settle();
         for (int i = 0; i < seconds; i++) {
             kit.clock().advance(Duration.ofSeconds(1));
-            model.tick(kit.clock().instant());
+            model.live().tick(kit.clock().instant());
             settle();
         }
     }

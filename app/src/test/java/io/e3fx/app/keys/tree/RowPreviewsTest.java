@@ -2,6 +2,7 @@ package io.e3fx.app.keys.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.e3fx.app.keys.live.LiveReads;
 import io.e3fx.app.session.history.UnsupportedKeys;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
@@ -47,8 +48,7 @@ class RowPreviewsTest {
     private final VirtualScheduler clock = new VirtualScheduler();
 
     private final RowPreviews previews = new RowPreviews(
-            Cluster::new,
-            new Background(responses::add, new FxMailbox(clock, Runnable::run)),
+            new LiveReads(new Cluster(), new Background(responses::add, new FxMailbox(clock, Runnable::run))),
             paused::add,
             entry -> directories.add(entry.key()));
     private Function<TreePath, KeyRow> stored = key -> node(key, Optional.of("of " + key), LISTED, 0);
@@ -154,12 +154,14 @@ class RowPreviewsTest {
     }
 
     @Test
-    void refreshDropsInFlightResponse() {
+    void refreshReplacesPendingRead() {
         show(listed(0, _ -> 0).subList(0, 1));
         paused.remove().run();
         previews.invalidateAll();
+        responses.remove().run();
+        assertThat(valueRequests).isEmpty();
         settle();
-        assertThat(valueRequests).hasSize(2);
+        assertThat(valueRequests).hasSize(1);
     }
 
     @Test

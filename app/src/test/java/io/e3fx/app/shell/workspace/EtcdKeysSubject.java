@@ -141,7 +141,10 @@ final class EtcdKeysSubject implements KeysSubject {
         for (JsonObject pair : call("kv/range", ALL_KEYS).objects("kvs")) {
             keys.put(
                     new String(pair.bytes("key"), StandardCharsets.UTF_8),
-                    new StoredKeys.Version(new String(pair.bytes("value"), StandardCharsets.UTF_8), pair.number("mod_revision"), pair.fields().containsKey("lease")));
+                    new StoredKeys.Version(
+                            new String(pair.bytes("value"), StandardCharsets.UTF_8),
+                            pair.number("mod_revision"),
+                            pair.fields().containsKey("lease")));
         }
         return keys;
     }

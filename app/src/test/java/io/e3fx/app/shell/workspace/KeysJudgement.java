@@ -1,6 +1,5 @@
 package io.e3fx.app.shell.workspace;
 
-import io.e3fx.client.tree.KeyNode;
 import io.e3fx.app.keys.editor.EditState;
 import io.e3fx.app.keys.search.ModelSearch;
 import io.e3fx.app.keys.tree.Children;
@@ -11,6 +10,7 @@ import io.e3fx.app.keys.tree.TreeRow;
 import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.KeyCount;
+import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
 import java.util.List;
@@ -39,7 +39,8 @@ record KeysJudgement(ModelTab tab, StoredKeys stored, KeysSetup setup) {
 
     /** Even a narrowed watch covers the open key, so its row must be right without a further poll. */
     Optional<String> openRowFault() {
-        Optional<TreeEntry> row = tab.keys.shownProperty().get().flatMap(tab.keys.treeProperty().get()::entry);
+        Optional<TreeEntry> row =
+                tab.keys.shownProperty().get().flatMap(tab.keys.treeProperty().get()::entry);
         return row.filter(key -> !key.isDirectory() && !keyRow(key).equals(stored.keyRow(name(key.key()))))
                 .filter(_ -> tab.isNarrowed() && !tab.cluster.source().isPast())
                 .map(key -> "open row: " + keyRow(key) + ", but the keys are " + stored.versions());
@@ -48,8 +49,15 @@ record KeysJudgement(ModelTab tab, StoredKeys stored, KeysSetup setup) {
     private String keyRow(TreeEntry listed) {
         TreeEntry row = tab.keys.previews().complete(listed);
         // A lease of the past may have ended.
-        boolean hasTtl = tab.cluster.source().isPast() ? row.lease() != 0 : !row.ttlText(tab.cluster.context().clock().instant(), tab.cluster.context().texts()).isEmpty();
-        return "%s=%s %d B @%d%s".formatted(name(row.key()), row.valuePreview(), row.valueBytes(), row.modRevision(), hasTtl ? " TTL" : "");
+        boolean hasTtl = tab.cluster.source().isPast()
+                ? row.lease() != 0
+                : !row.ttlText(
+                                tab.cluster.context().clock().instant(),
+                                tab.cluster.context().texts())
+                        .isEmpty();
+        return "%s=%s %d B @%d%s"
+                .formatted(
+                        name(row.key()), row.valuePreview(), row.valueBytes(), row.modRevision(), hasTtl ? " TTL" : "");
     }
 
     private Optional<String> lineFault(TreeLine line) {
@@ -119,9 +127,12 @@ record KeysJudgement(ModelTab tab, StoredKeys stored, KeysSetup setup) {
         boolean hasRow = tab.keys.treeProperty().get().directory(path.parent()).isPresent() && !path.isOwnKey();
         boolean mustBeDirectory = stored.isMarker(name) || (hasRow && stored.isDirectory(name));
         boolean isRight = switch (state) {
-            case EditState.Viewing(KeyRow key, var _) ->
-                !mustBeDirectory && isStored(key);
-            case EditState.Editing editing -> editing.latest().filter(node -> node.value().isPresent()).map(this::isStored).orElse(!isKey || stored.isMarker(name));
+            case EditState.Viewing(KeyRow key, var _) -> !mustBeDirectory && isStored(key);
+            case EditState.Editing editing ->
+                editing.latest()
+                        .filter(node -> node.value().isPresent())
+                        .map(this::isStored)
+                        .orElse(!isKey || stored.isMarker(name));
             case EditState.Viewing _ when path.isOwnKey() -> stored.isMarker(name);
             case EditState.Viewing _ -> stored.isDirectory(name) || name.equals(setup.top());
             case EditState.Gone _ -> !isKey && !mustBeDirectory;

@@ -1,6 +1,5 @@
 package io.e3fx.app.shell.workspace;
 
-import java.nio.file.Files;
 import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.tree.TreeLine;
@@ -8,24 +7,20 @@ import io.e3fx.app.keys.tree.TreeSelection.SelectMode;
 import io.e3fx.app.session.KeySource;
 import io.e3fx.client.tree.KeyAccess;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Uses a tab at random while other clients write and the link misbehaves. Once the writes have stopped, everything that
@@ -136,8 +131,17 @@ final class KeysModel implements AutoCloseable {
             case DISTURB_MEMBER -> subject.disturbMember(step.number());
             case READ_FROM_LAGGING -> subject.readFromLaggingMember();
             case RESTART -> restart();
-            case PUT, PUT_WITH_TTL, REFRESH_TTL, DELETE, DELETE_KEY, DELETE_BELOW, REPLACE, CREATE, EXPIRE, PUT_CROWD, DELETE_MOST_OF_CROWD ->
-                write(aimed(step));
+            case PUT,
+                    PUT_WITH_TTL,
+                    REFRESH_TTL,
+                    DELETE,
+                    DELETE_KEY,
+                    DELETE_BELOW,
+                    REPLACE,
+                    CREATE,
+                    EXPIRE,
+                    PUT_CROWD,
+                    DELETE_MOST_OF_CROWD -> write(aimed(step));
             case TYPE, MERGE, SAVE, SAVE_ALL, DISCARD, NEW_KEY, RENAME, DELETE_SHOWN, UNDO -> {
                 observe();
                 textCount++;

@@ -2,8 +2,8 @@ package io.e3fx.app.shell.workspace;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import java.util.stream.LongStream;
 import java.nio.file.Path;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,8 +1,5 @@
 package io.e3fx.app.shell.workspace;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
-import io.e3fx.testkit.SentRequest;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.FxMailbox;
@@ -11,6 +8,7 @@ import io.e3fx.node.v3.ByteString;
 import io.e3fx.node.v3.KeyRange;
 import io.e3fx.node.v3.V3Request;
 import io.e3fx.testkit.Hold;
+import io.e3fx.testkit.SentRequest;
 import io.e3fx.testkit.TestCluster;
 import io.e3fx.testkit.TestKit;
 import io.e3fx.testkit.TestMember;
@@ -26,7 +24,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /** A cluster of the test kit, behind a link with a round trip of 100 ms. */
 final class KitKeysSubject implements KeysSubject {
@@ -100,7 +100,10 @@ final class KitKeysSubject implements KeysSubject {
     @Override
     public SortedMap<String, StoredKeys.Version> keys() {
         SortedMap<String, StoredKeys.Version> keys = new TreeMap<>();
-        cluster.entries().forEach(entry -> keys.put(text(entry.key()), new StoredKeys.Version(text(entry.value()), entry.modRevision(), entry.lease() != 0)));
+        cluster.entries()
+                .forEach(entry -> keys.put(
+                        text(entry.key()),
+                        new StoredKeys.Version(text(entry.value()), entry.modRevision(), entry.lease() != 0)));
         return keys;
     }
 
@@ -206,7 +209,11 @@ final class KitKeysSubject implements KeysSubject {
         cluster.members().stream().skip(1).forEach(TestMember::lag);
         readsLag = true;
         for (int i = 0; i < 40; i++) {
-            cluster.traffic().refuseNext(request -> readsLag && request.isRead() && request.member().equals(first) && !request.target().contains("quorum"));
+            cluster.traffic()
+                    .refuseNext(request -> readsLag
+                            && request.isRead()
+                            && request.member().equals(first)
+                            && !request.target().contains("quorum"));
         }
     }
 

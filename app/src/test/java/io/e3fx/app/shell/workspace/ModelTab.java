@@ -1,15 +1,10 @@
 package io.e3fx.app.shell.workspace;
 
-import java.util.function.Consumer;
-import io.e3fx.keyspace.plan.Plan;
-import io.e3fx.client.Retries;
-import io.e3fx.app.session.connection.Ownership;
-import io.e3fx.app.keys.drafts.Draft;
-import io.e3fx.app.keys.editor.ModelDrafts;
-import io.e3fx.app.keys.editor.Drafts;
-import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.cluster.members.MemberActions;
 import io.e3fx.app.cluster.timeline.TimelineViewModel;
+import io.e3fx.app.keys.drafts.Draft;
+import io.e3fx.app.keys.editor.Drafts;
+import io.e3fx.app.keys.editor.ModelDrafts;
 import io.e3fx.app.keys.search.ModelSearch;
 import io.e3fx.app.keys.tree.Children;
 import io.e3fx.app.keys.tree.DirectoryTableViewModel;
@@ -19,19 +14,24 @@ import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.keys.tree.TreeLine;
 import io.e3fx.app.keys.tree.TreeLines;
 import io.e3fx.app.keys.tree.TreeRow;
+import io.e3fx.app.page.ConnectionStatus;
 import io.e3fx.app.page.PageContext;
 import io.e3fx.app.session.Keyspaces;
 import io.e3fx.app.session.changes.ChangeLogs;
 import io.e3fx.app.session.connection.ConnectionSettings;
 import io.e3fx.app.session.connection.FailureMessages;
+import io.e3fx.app.session.connection.Ownership;
 import io.e3fx.app.ui.Background;
 import io.e3fx.app.ui.Texts;
 import io.e3fx.app.ui.value.ValueChoices;
+import io.e3fx.client.Retries;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.run.JournalFolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -127,7 +127,9 @@ final class ModelTab implements Drafts.Listener, AutoCloseable {
     /** Reads a preview, and passes it on if the user confirms it. */
     void startTask(Retries.Call<Optional<Plan>> preview, Consumer<Plan> confirmed) {
         previewCount++;
-        cluster.context().background().poll(preview, () -> previewCount--, plan -> plan.ifPresent(isOpen ? confirmed : Plan::close), _ -> {});
+        cluster.context()
+                .background()
+                .poll(preview, () -> previewCount--, plan -> plan.ifPresent(isOpen ? confirmed : Plan::close), _ -> {});
     }
 
     boolean hasTask() {

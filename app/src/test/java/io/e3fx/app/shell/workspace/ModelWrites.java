@@ -18,21 +18,20 @@ import io.e3fx.client.kv.WriteOutcome;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.KeyRow;
 import io.e3fx.client.tree.TreePath;
+import io.e3fx.keyspace.destination.Destination;
+import io.e3fx.keyspace.plan.OperationLimits;
 import io.e3fx.keyspace.plan.Plan;
+import io.e3fx.keyspace.plan.PlanRun;
+import io.e3fx.keyspace.task.Job;
 import io.e3fx.keyspace.task.TaskLabel;
 import io.e3fx.keyspace.task.TaskReport;
+import io.e3fx.keyspace.tree.Transfer;
+import io.e3fx.keyspace.tree.TreePlanner;
+import io.e3fx.keyspace.undo.Journal.Direction;
 import io.e3fx.keyspace.undo.JournalEntry;
 import io.e3fx.keyspace.undo.JournaledKeys;
 import java.util.List;
 import java.util.Optional;
-import io.e3fx.keyspace.tree.Transfer;
-import io.e3fx.keyspace.tree.TreePlanner;
-import io.e3fx.keyspace.plan.OperationLimits;
-import io.e3fx.keyspace.task.Job;
-import io.e3fx.keyspace.destination.Destination;
-import io.e3fx.keyspace.plan.PlanRun;
-import io.e3fx.keyspace.undo.Journal.Direction;
-
 
 /** The steps in which the user of {@link KeysModel} writes. Each tells the judge what the user saw. */
 record ModelWrites(ModelTab tab, WritesJudge judge, KeysSetup setup) implements UndoViewModel.Prompts {
@@ -43,10 +42,11 @@ record ModelWrites(ModelTab tab, WritesJudge judge, KeysSetup setup) implements 
             return;
         }
         switch (step.kind()) {
-            case TYPE -> edit(text, () -> {
-                editor().edit();
-                editor().type(Bytes.of(text));
-            });
+            case TYPE ->
+                edit(text, () -> {
+                    editor().edit();
+                    editor().type(Bytes.of(text));
+                });
             case MERGE -> editing().ifPresent(editing -> merge(editing, text));
             case SAVE -> editing().ifPresent(editing -> save(editing, step.number() % 2 == 0));
             case SAVE_ALL -> saveAll();
@@ -128,7 +128,8 @@ record ModelWrites(ModelTab tab, WritesJudge judge, KeysSetup setup) implements 
     private void saveAll() {
         if (!setup.isV2() && !tab.drafts().isEmpty()) {
             for (Draft draft : tab.drafts()) {
-                judge.permit(name(draft.key()), value(draft.base()), draft.text().text());
+                judge.permit(
+                        name(draft.key()), value(draft.base()), draft.text().text());
             }
             new DraftTransaction(editor(), background()).send(tab.cluster.access(), _ -> {});
         }
@@ -145,25 +146,35 @@ record ModelWrites(ModelTab tab, WritesJudge judge, KeysSetup setup) implements 
     }
 
     private void write(TreePath path, Write write, Runnable applied) {
-        background().write(ChangeIntent.ofKey(ChangeKind.WRITE, path), () -> tab.cluster.access().write(write), outcome -> {
-            if (outcome instanceof WriteOutcome.Applied && tab.isOpen()) {
-                applied.run();
-            }
-        });
+        background()
+                .write(
+                        ChangeIntent.ofKey(ChangeKind.WRITE, path),
+                        () -> tab.cluster.access().write(write),
+                        outcome -> {
+                            if (outcome instanceof WriteOutcome.Applied && tab.isOpen()) {
+                                applied.run();
+                            }
+                        });
     }
 
     /** The user confirms a preview only if it has the version that the editor showed. */
     private void rename(KeyNode key, TreePath target) {
         TreePath source = setup.isV2() ? key.path() : key.path().asOwnKey();
         Transfer transfer = Transfer.to(Plan.Kind.MOVE, source, target);
-        if (source.key().equals(target.key()) || transfer.validate(tab.cluster::isDirectory).isPresent()) {
+        if (source.key().equals(target.key())
+                || transfer.validate(tab.cluster::isDirectory).isPresent()) {
             return;
         }
-        TreePlanner planner = new TreePlanner(tab.cluster.access(), OperationLimits.defaults(), background().scheduler());
+        TreePlanner planner = new TreePlanner(
+                tab.cluster.access(), OperationLimits.defaults(), background().scheduler());
         tab.startTask(
                 () -> {
                     Plan plan = planner.plan(transfer);
-                    boolean isAsShown = tab.cluster.access().get(source.key()).filter(now -> now.modRevision() == key.modRevision()).isPresent();
+                    boolean isAsShown = tab.cluster
+                            .access()
+                            .get(source.key())
+                            .filter(now -> now.modRevision() == key.modRevision())
+                            .isPresent();
                     if (!isAsShown) {
                         plan.close();
                     }
@@ -180,14 +191,21 @@ record ModelWrites(ModelTab tab, WritesJudge judge, KeysSetup setup) implements 
         Job job = monitor -> {
             try (plan) {
                 Destination destination = TreePlanner.destination(keys.withRetries(monitor::isCancelled));
-                return new PlanRun(destination, plan, OperationLimits.defaults(), background().scheduler()).run(monitor);
+                return new PlanRun(
+                                destination,
+                                plan,
+                                OperationLimits.defaults(),
+                                background().scheduler())
+                        .run(monitor);
             }
         };
-        var _ = tab.cluster.tasks().start(label, job, report -> ChangeResult.of(label, report, keys.written()), report -> {
-            if (report.isAllDone() && tab.isOpen()) {
-                follow(key.path(), tab.cluster.rowOf(target.key()));
-            }
-        });
+        var _ = tab.cluster
+                .tasks()
+                .start(label, job, report -> ChangeResult.of(label, report, keys.written()), report -> {
+                    if (report.isAllDone() && tab.isOpen()) {
+                        follow(key.path(), tab.cluster.rowOf(target.key()));
+                    }
+                });
     }
 
     private void follow(TreePath from, TreePath to) {

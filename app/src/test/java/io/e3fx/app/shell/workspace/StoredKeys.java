@@ -1,7 +1,7 @@
 package io.e3fx.app.shell.workspace;
 
-import java.util.Map;
 import io.e3fx.json.JsonObject;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -44,7 +44,12 @@ record StoredKeys(
                 addChildren(node);
             } else {
                 values.put(node.text("key"), node.text("value"));
-                versions.put(node.text("key"), new Version(node.text("value"), node.number("modifiedIndex"), node.fields().containsKey("expiration")));
+                versions.put(
+                        node.text("key"),
+                        new Version(
+                                node.text("value"),
+                                node.number("modifiedIndex"),
+                                node.fields().containsKey("expiration")));
             }
         }
     }

@@ -72,7 +72,8 @@ final class WritesJudge {
         Set<String> keys = new TreeSet<>(last.keySet());
         keys.addAll(now.values().keySet());
         for (String key : keys) {
-            judge(new Write(key, plain(last.getOrDefault(key, "")), plain(now.values().getOrDefault(key, ""))));
+            judge(new Write(
+                    key, plain(last.getOrDefault(key, "")), plain(now.values().getOrDefault(key, ""))));
         }
         last = now.values();
     }

@@ -19,6 +19,9 @@ public interface TreeSink extends Scan.Sink<KeyRow> {
      */
     default void directory(DirectoryNode directory) throws EtcdException {}
 
+    /** Receives the index at which a member has listed a v2 directory. The member may lag. */
+    default void listedAt(long index) {}
+
     /** Whether to report this v2 subdirectory and read its contents. */
     default boolean wantsDirectory(TreePath path) {
         return true;

@@ -103,7 +103,9 @@ public final class DirectoryWalk {
             throw new InterruptedException();
         }
         try {
-            return keys.list(path, response).node();
+            KeyAccess.Lookup found = keys.list(path, response);
+            forDirectories(response.sink).listedAt(found.revision());
+            return found.node();
         } catch (SinkException aborted) {
             throw aborted.failure;
         } catch (RejectedException rejected) {

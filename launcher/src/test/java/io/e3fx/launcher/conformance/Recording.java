@@ -116,7 +116,9 @@ record Recording(String name, Set<String> tags, List<Step> before, List<Step> st
     }
 
     private static Step step(JsonValue json) {
-        JsonValue expect = json.field("expect").orElse(new JsonValue.Fields(new LinkedHashMap<>()));
+        JsonValue expect = json.field("difference")
+                .or(() -> json.field("expect"))
+                .orElse(new JsonValue.Fields(new LinkedHashMap<>()));
         if (json.field("sleep").isPresent()) {
             return new Sleep(seconds(json.text("sleep", "")));
         }

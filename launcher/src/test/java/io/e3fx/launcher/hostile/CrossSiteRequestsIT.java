@@ -223,11 +223,16 @@ class CrossSiteRequestsIT {
     }
 
     @Test
-    void servesPlainOptionsAndGetWithOnlyOriginHeaderLikeEtcd() throws Exception {
+    void foreignOriginAloneRejectsOnlyTheReadsOfKeys() throws Exception {
         Response options = response(defaultMember, new Sent("OPTIONS", "/v2/keys", "", ""), own(defaultMember));
         assertThat(options.status()).isEqualTo(200);
         assertThat(options.headers()).containsEntry("access-control-allow-origin", "*");
-        Sent read = new Sent("GET", "/v2/keys/secret", "", "");
+        for (String method : List.of("GET", "HEAD")) {
+            assertRejected(
+                    defaultMember, new Sent(method, "/v2/keys/secret", "", "").with(EVIL), own(defaultMember), 403);
+        }
+        assertIsServed(permissiveMember, own(permissiveMember), "Origin: http://app.test");
+        Sent read = new Sent("GET", "/version", "", "");
         assertThat(response(defaultMember, read.with(EVIL), own(defaultMember)).status())
                 .isEqualTo(200);
     }

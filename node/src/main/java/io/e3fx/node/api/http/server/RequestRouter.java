@@ -64,8 +64,12 @@ final class RequestRouter extends Handler.Abstract.NonBlocking {
             exchange.respondPlainText(414, "URI Too Long");
             return true;
         }
-        Optional<WebGuard.Rejection> rejection =
-                guard.check(request.getMethod(), target.get().authority(), request.getHeaders(), listener(request));
+        Optional<WebGuard.Rejection> rejection = guard.check(
+                request.getMethod(),
+                target.get().authority(),
+                endpoint == HttpMetrics.Endpoint.KEYS,
+                request.getHeaders(),
+                listener(request));
         if (rejection.isPresent()) {
             // Use the error format that etcdctl displays.
             exchange.respondMessage(rejection.get().status(), rejection.get().text());

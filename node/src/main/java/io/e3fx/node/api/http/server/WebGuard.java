@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Keeps web pages from accessing a member on the user's machine. etcd's CORS headers alone would let them in. Rejects:
  * <ul>
  * <li>(a) a request that the browser marks as coming from another site, unless {@code --cors} lists its origin;
- * <li>(b) a write with a foreign {@code Origin}, for browsers that send only that header;
+ * <li>(b) a write, or a read of v2 keys, with a foreign {@code Origin}. Over plain HTTP, browsers send the mark only to
+ *     loopback;
  * <li>(c) on loopback, a {@code Host} with an unknown dotted name, which indicates DNS rebinding. IP addresses,
  *     single-label names, and this machine's names under {@code localhost} and {@code internal} are accepted, because
  *     they cannot be registered on the internet.
@@ -50,7 +51,8 @@ final class WebGuard {
     }
 
     WebGuard(ApiSettings.Access access, List<MemberUrl> advertisedClientUrls) {
-        namedOrigins = access.corsOrigins();
+        namedOrigins = new HashSet<>(access.corsOrigins());
+        namedOrigins.remove("*");
         hostWhitelist = access.hostWhitelist();
         knownHosts = new HashSet<>();
         hostWhitelist.forEach(host -> knownHosts.add(host.toLowerCase(Locale.ROOT)));
@@ -63,8 +65,10 @@ final class WebGuard {
      * Returns the rejection, or empty if the request is allowed.
      *
      * @param authority the host and port in the request line; empty if it has none
+     * @param isForKeys whether the path is that of v2 keys
      */
-    Optional<Rejection> check(String method, String authority, HttpFields headers, Listener listener) {
+    Optional<Rejection> check(
+            String method, String authority, boolean isForKeys, HttpFields headers, Listener listener) {
         String host = headers.get(HttpHeader.HOST);
         // A request can name its host in the Host header and in the request line. Browsers send the same host in both,
         // so checking the header is enough to stop web pages. Check the request line only if a host whitelist is
@@ -83,7 +87,8 @@ final class WebGuard {
         }
         boolean foreignOrigin = origins.stream()
                 .anyMatch(origin -> !namedOrigins.contains(origin) && !isSameOrigin(origin, host, listener));
-        return isWriteMethod(method) && foreignOrigin ? Optional.of(crossOrigin()) : Optional.empty();
+        boolean readsKeys = isForKeys && !method.equals("OPTIONS");
+        return (isWriteMethod(method) || readsKeys) && foreignOrigin ? Optional.of(crossOrigin()) : Optional.empty();
     }
 
     private static boolean isWriteMethod(String method) {

@@ -128,7 +128,7 @@ final class WebGuardTest {
             })
     void loopbackListenerRejectsUnknownDomainNames(String host) {
         assertThat(check("GET", "Host: " + host)).isEqualTo(421);
-        assertThat(guard(Set.of("*"), Set.of("*")).check("GET", "", headers("Host: " + host), Listener.OTHER))
+        assertThat(guard(Set.of("*"), Set.of("*")).check("GET", "", false, headers("Host: " + host), Listener.OTHER))
                 .isEmpty();
     }
 
@@ -137,11 +137,11 @@ final class WebGuardTest {
         WebGuard guard = guard(Set.of("*"), Set.of("kv.test", "10.0.0.1"));
 
         assertThat(check(guard, "GET", "Host: kv.test:2379")).isEqualTo(PASSES);
-        assertThat(guard.check("GET", "", headers("Host: KV.test"), Listener.OTHER))
+        assertThat(guard.check("GET", "", false, headers("Host: KV.test"), Listener.OTHER))
                 .isEmpty();
-        assertThat(guard.check("GET", "", headers("Host: 10.0.0.1"), Listener.OTHER))
+        assertThat(guard.check("GET", "", false, headers("Host: 10.0.0.1"), Listener.OTHER))
                 .isEmpty();
-        assertThat(guard.check("GET", "", headers("Host: localhost"), Listener.OTHER))
+        assertThat(guard.check("GET", "", false, headers("Host: localhost"), Listener.OTHER))
                 .isPresent();
         assertThat(check(guard(Set.of("*"), Set.of("*", "kv.test")), "GET", "Host: kv.test"))
                 .isEqualTo(PASSES);
@@ -154,14 +154,16 @@ final class WebGuardTest {
         HttpFields headers = headers("Host: kv.test");
 
         for (Listener listener : List.of(Listener.LOOPBACK, Listener.OTHER)) {
-            assertThat(closed.check("GET", "kv.test:2379", headers, listener)).isEmpty();
-            assertThat(closed.check("GET", "evil.test:2379", headers, listener)).isPresent();
+            assertThat(closed.check("GET", "kv.test:2379", false, headers, listener))
+                    .isEmpty();
+            assertThat(closed.check("GET", "evil.test:2379", false, headers, listener))
+                    .isPresent();
         }
-        assertThat(closed.check("GET", "evil.test:2379", headers, Listener.SECURE))
+        assertThat(closed.check("GET", "evil.test:2379", false, headers, Listener.SECURE))
                 .isEmpty();
-        assertThat(open.check("GET", "evil.test", headers("Host: x"), Listener.LOOPBACK))
+        assertThat(open.check("GET", "evil.test", false, headers("Host: x"), Listener.LOOPBACK))
                 .isEmpty();
-        assertThat(open.check("GET", "x", headers("Host: evil.test"), Listener.LOOPBACK))
+        assertThat(open.check("GET", "x", false, headers("Host: evil.test"), Listener.LOOPBACK))
                 .isPresent();
     }
 
@@ -192,7 +194,15 @@ final class WebGuardTest {
             assertThat(rebound.body()).contains("\\\"evil.test\\\"").contains("--host-whitelist");
 
             assertThat(client.send("GET", "/v2/keys/a").response().status()).isEqualTo(404);
-            Response foreignRead = client.send("GET", "/v2/keys", "Origin: http://elsewhere.test")
+            for (String path : List.of("/v2/keys", "/v2/keys/a?wait=true", "/v2/%6beys/")) {
+                for (String origin : List.of("http://elsewhere.test", "null", "*")) {
+                    Response keys =
+                            client.send("GET", path, "Origin: " + origin).response();
+                    assertThat(keys.status()).as("%s from %s", path, origin).isEqualTo(403);
+                    assertThat(keys.header("Access-Control-Allow-Origin")).isEqualTo("absent");
+                }
+            }
+            Response foreignRead = client.send("GET", "/version", "Origin: http://elsewhere.test")
                     .response();
             assertThat(foreignRead.status()).isEqualTo(200);
             assertThat(foreignRead.header("Access-Control-Allow-Origin")).isEqualTo("*");
@@ -221,7 +231,7 @@ final class WebGuardTest {
     }
 
     private static int check(WebGuard guard, String method, String... headers) {
-        return guard.check(method, "", headers(headers), Listener.LOOPBACK)
+        return guard.check(method, "", false, headers(headers), Listener.LOOPBACK)
                 .map(WebGuard.Rejection::status)
                 .orElse(PASSES);
     }

@@ -106,10 +106,13 @@ public final class Main {
         if (v2.hasPeersFlag()) {
             return parseAndRun(console, ApiVariables.forV2(environment), args);
         }
-        if (v2.hasCommand() && name.equals(CTL)) {
-            // Also in a script, where the next get would otherwise find nothing without an explanation.
-            console.err().println(V2Words.NOTE);
-            return parseAndRun(console, ApiVariables.forV2(environment), args);
+        if (v2.command().isPresent() && name.equals(CTL)) {
+            if (v2.hasHelpFlag()) {
+                return parseAndRun(console, environment, HELP, CTL, v2.command().get());
+            }
+            // The next get would use v3, and not find what this command has written.
+            console.err().println("Error: " + V2Words.advice(v2.command().get()));
+            return ExitCode.FAILED;
         }
         return CtlV3.run(name, console, environment, rest, new LocalClusterChecks(console, environment));
     }

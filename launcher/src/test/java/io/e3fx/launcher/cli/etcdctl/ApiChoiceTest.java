@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.e3fx.client.FakeMember;
 import io.e3fx.launcher.cli.CommandRun;
 import io.e3fx.launcher.cli.etcdctl.v2.FakeGrpcMember;
-import io.e3fx.launcher.cli.etcdctl.v3.V2Words;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +71,7 @@ class ApiChoiceTest {
 
     @ParameterizedTest
     @CsvSource({"ann:secret, ''", "ann, secret"})
-    void ctlRunsV2OnlyCommandWithV3Variables(String user, String password) throws IOException {
+    void peersFlagRunsV2OnlyCommandWithV3Variables(String user, String password) throws IOException {
         List<String> requests = new CopyOnWriteArrayList<>();
         try (FakeMember v2 = new FakeMember((request, out) -> {
             requests.add(request.toString());
@@ -88,11 +87,28 @@ class ApiChoiceTest {
                     "ETCDCTL_PASSWORD",
                     password);
 
-            CommandRun ls = run(shell, "ctl --timeout 30s --total-timeout 30s --no-sync ls /put");
+            CommandRun ls =
+                    run(shell, "ctl --timeout 30s --total-timeout 30s --no-sync -C " + v2.endpoint() + " ls /put");
 
-            assertThat(ls).isEqualTo(new CommandRun(0, "/put\n", V2Words.NOTE + "\n"));
+            assertThat(ls).isEqualTo(new CommandRun(0, "/put\n", ""));
             assertThat(requests).singleElement().asString().contains("Basic YW5uOnNlY3JldA==");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"set /a 1", "--no-sync rm /a", "ls", "set -- /a -h"})
+    void ctlRejectsV2OnlyCommandIfVariableSelectsV3(String line) {
+        CommandRun run = run(Map.of("ETCDCTL_API", "3", "ETCDCTL_ENDPOINTS", member.endpoint()), "ctl " + line);
+
+        run.assertStatus(1);
+        assertThat(run.out()).isEmpty();
+        assertThat(run.err()).hasLineCount(1).contains("is a v2 command", "e3fx env --api 2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ctl set --help", "ctl set -h", "help ctl set"})
+    void v2OnlyCommandHasHelpIfVariableSelectsV3(String line) {
+        assertThat(run(Map.of("ETCDCTL_API", "3"), line)).isEqualTo(run(Map.of(), "ctl set --help"));
     }
 
     @ParameterizedTest

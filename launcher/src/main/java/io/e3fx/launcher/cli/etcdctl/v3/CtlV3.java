@@ -460,8 +460,7 @@ public final class CtlV3 {
             if (UNSUPPORTED.contains(word)) {
                 message = unsupported(word);
             } else if (V2Words.COMMANDS.contains(word)) {
-                message += ": " + word + " is a v2 command; run 'e3fx ctl " + word
-                        + "', or select v2 with 'e3fx env --api 2'";
+                message += ": " + V2Words.advice(word);
             } else if (V2Words.OPTIONS.contains(word)) {
                 message += ": " + word + " is a v2 flag; to select v2, set ETCDCTL_API=2, or use 'e3fx env --api 2'";
             }

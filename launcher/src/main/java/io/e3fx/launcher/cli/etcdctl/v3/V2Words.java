@@ -1,6 +1,7 @@
 package io.e3fx.launcher.cli.etcdctl.v3;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -9,13 +10,10 @@ import java.util.Set;
  *
  * @param hasPeersFlag whether it has {@code -C} or {@code --peers}. v2's other flags are easily typed for those of v3, as
  *     {@code -u} is for {@code --user}, so they must not select another keyspace.
- * @param hasCommand whether only v2 has the command
+ * @param command the command, if only v2 has it
+ * @param hasHelpFlag whether it asks for help, before or after the command
  */
-public record V2Words(boolean hasPeersFlag, boolean hasCommand) {
-
-    public static final String NOTE =
-            "Note: this command exists only in the v2 API, so it uses v2. Others, such as get, use v3, which has"
-                    + " separate keys. Set ETCDCTL_API=2 to use v2 for them too.";
+public record V2Words(boolean hasPeersFlag, Optional<String> command, boolean hasHelpFlag) {
 
     static final Set<String> COMMANDS = Set.of(
             "backup",
@@ -61,7 +59,15 @@ public record V2Words(boolean hasPeersFlag, boolean hasCommand) {
             boolean isValueNext = nameAndValue.length == 1 && takesValue(nameAndValue[0]);
             next += isValueNext ? 2 : 1;
         }
-        return new V2Words(hasPeersFlag, next < arguments.size() && COMMANDS.contains(arguments.get(next)));
+        boolean hasHelpFlag =
+                arguments.stream().takeWhile(word -> !word.equals("--")).anyMatch(word -> word.matches("--?h(elp)?"));
+        return new V2Words(
+                hasPeersFlag, arguments.stream().skip(next).findFirst().filter(COMMANDS::contains), hasHelpFlag);
+    }
+
+    /** Says how to run a command that only v2 has, while v3 is selected. */
+    public static String advice(String command) {
+        return command + " is a v2 command; to select v2, set ETCDCTL_API=2, or use 'e3fx env --api 2'";
     }
 
     private static boolean takesValue(String name) {

@@ -176,7 +176,7 @@ class CtlV3Test {
     void saysHowToRunAV2Command() {
         assertThat(ctl("-u", "root", "member", "list").err()).contains("-u is a v2 flag", "ETCDCTL_API=2");
         assertThat(CommandRun.of(environment(), "etcdctl", "set", "a", "b").err())
-                .contains("set is a v2 command", "e3fx ctl set");
+                .contains("set is a v2 command", "e3fx env --api 2");
     }
 
     @Test

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
             "Manage keys and members, like etcdctl with ETCDCTL_API=2.",
             "Supported commands have the same options, output and exit statuses.",
             "Commands that exist only in v3, such as put, use the v3 API: see 'e3fx etcdctl'.",
-            "With ETCDCTL_API=3, as after 'e3fx env', so do those that both APIs have, such as get."
+            "With ETCDCTL_API=3, as after 'e3fx env', all commands use v3, and those that only v2 has fail."
         },
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit statuses:%n",

@@ -59,7 +59,7 @@ public final class InMemoryAdministration implements Administration {
     }
 
     @Override
-    public CompletableFuture<Optional<Snapshot>> reclaimDisk() {
-        return takeSnapshot().thenApply(Optional::of);
+    public CompletableFuture<Reclaimed> reclaimDisk() {
+        return takeSnapshot().thenApply(snapshot -> new Reclaimed(Optional.of(snapshot), false));
     }
 }

@@ -286,8 +286,8 @@ final class ReplicatedLog implements Consensus {
         }
 
         @Override
-        public CompletableFuture<Optional<Administration.Snapshot>> reclaimDisk() {
-            return CompletableFuture.completedFuture(Optional.empty());
+        public CompletableFuture<Reclaimed> reclaimDisk() {
+            return CompletableFuture.completedFuture(new Reclaimed(Optional.empty(), false));
         }
 
         @Override

@@ -107,6 +107,7 @@ final class ScriptComparison {
                 .filter(line -> !line.isBlank())
                 .filter(line -> !line.matches("Warning: the v[23] keys stay open .*"))
                 .filter(line -> !line.startsWith("Warning: the guest role lets "))
+                .filter(line -> !line.startsWith("Note: this freed no disk space "))
                 .filter(line -> !line.startsWith("Try: ") && !line.startsWith("stty: "))
                 .toList()
                 .toString();

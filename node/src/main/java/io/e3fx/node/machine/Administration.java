@@ -32,10 +32,17 @@ public interface Administration {
      * Like {@link #takeSnapshot}, but also deletes the older snapshots and the log before the new one. A follower that
      * lacks those entries is sent the snapshot instead. A member with little data left also shrinks its heap.
      *
-     * <p>Takes no snapshot, and yields empty, if it would be larger than the files that it replaces. That happens with
+     * <p>Takes no snapshot, and yields none, if it would be larger than the files that it replaces. That happens with
      * v2's event history, which has both the old and the new value of each write.
      */
-    CompletableFuture<Optional<Snapshot>> reclaimDisk();
+    CompletableFuture<Reclaimed> reclaimDisk();
+
+    /**
+     * The result of {@link #reclaimDisk}.
+     *
+     * @param hasFreed whether the log and the snapshots are smaller than before
+     */
+    record Reclaimed(Optional<Snapshot> snapshot, boolean hasFreed) {}
 
     /**
      * A snapshot on disk.

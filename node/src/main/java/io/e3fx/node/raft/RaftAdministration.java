@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -24,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.DivisionInfo;
@@ -32,6 +30,9 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Implements {@link Administration} on the embedded Ratis server. Followers forward leadership transfers to the leader.
@@ -43,6 +44,8 @@ final class RaftAdministration implements Administration {
      * writes are blocked while that member catches up.
      */
     private static final long MAX_ENTRIES_BEHIND = 1000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(RaftAdministration.class);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
@@ -91,7 +94,7 @@ final class RaftAdministration implements Administration {
     }
 
     @Override
-    public CompletableFuture<Optional<Snapshot>> reclaimDisk() {
+    public CompletableFuture<Reclaimed> reclaimDisk() {
         RaftServer.Division division = consensus.division();
         Path logFolder =
                 division.getRaftStorage().getStorageDir().getCurrentDir().toPath();
@@ -214,9 +217,10 @@ final class RaftAdministration implements Administration {
         try {
             return division.getRaftServer()
                     .transferLeadershipAsync(request)
-                    .thenCompose(reply -> transferred(division, reply));
+                    .handle((reply, failure) -> failure == null ? reply.getException() : failure)
+                    .thenCompose(failure -> transferred(division, target, failure));
         } catch (IOException e) {
-            return CompletableFuture.failedFuture(e);
+            return transferred(division, target, e);
         }
     }
 
@@ -224,10 +228,13 @@ final class RaftAdministration implements Administration {
      * Returns the result of a leadership transfer. The transfer counts as successful if this member is no longer the
      * leader, because Ratis may report a failure when the election is merely slow.
      */
-    private static CompletableFuture<Void> transferred(RaftServer.Division division, RaftClientReply reply) {
-        return reply.isSuccess() || !division.getInfo().isLeader()
-                ? CompletableFuture.completedFuture(null)
-                : notPossible(String.valueOf(reply.getException().getMessage()));
+    private static CompletableFuture<Void> transferred(
+            RaftServer.Division division, RaftPeerId target, @Nullable Throwable failure) {
+        if (failure == null || !division.getInfo().isLeader()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        LOG.info("leadership transfer failed member={} cause={}", target, failure.getMessage());
+        return notPossible("member " + target + " did not take over, so the leader is unchanged");
     }
 
     private static CompletableFuture<Void> notPossible(String reason) {

@@ -307,18 +307,25 @@ final class ReplicatedState extends BaseStateMachine {
     }
 
     /** Implements {@link Administration#reclaimDisk}. Deletes only what a durable snapshot replaces. */
-    CompletableFuture<Optional<Administration.Snapshot>> reclaimDisk(RaftLog raftLog, Path logFolder) {
+    CompletableFuture<Administration.Reclaimed> reclaimDisk(RaftLog raftLog, Path logFolder) {
         return onSnapshotWriter(() -> {
-            // On a nearly full disk, this makes space for the new snapshot.
-            snapshots.deleteOlder();
-            if (AppliedCodec.sizeBytes(applied) > latestSnapshotBytes() + Folders.sizeBytes(logFolder)) {
-                deleteBefore(snapshots.newestEntry().getIndex(), raftLog);
-                return Optional.empty();
-            }
-            Administration.Snapshot written = write(snapshots::write);
-            deleteBefore(written.raftIndex(), raftLog);
-            return Optional.of(written);
+            long bytesBefore = snapshots.sizeBytes() + Folders.sizeBytes(logFolder);
+            Optional<Administration.Snapshot> written = replaceFiles(raftLog, logFolder);
+            return new Administration.Reclaimed(
+                    written, snapshots.sizeBytes() + Folders.sizeBytes(logFolder) < bytesBefore);
         });
+    }
+
+    private Optional<Administration.Snapshot> replaceFiles(RaftLog raftLog, Path logFolder) throws IOException {
+        // On a nearly full disk, this makes space for the new snapshot.
+        snapshots.deleteOlder();
+        if (AppliedCodec.sizeBytes(applied) > latestSnapshotBytes() + Folders.sizeBytes(logFolder)) {
+            deleteBefore(snapshots.newestEntry().getIndex(), raftLog);
+            return Optional.empty();
+        }
+        Administration.Snapshot written = write(snapshots::write);
+        deleteBefore(written.raftIndex(), raftLog);
+        return Optional.of(written);
     }
 
     private void deleteBefore(long snapshotIndex, RaftLog raftLog) throws IOException {

@@ -154,7 +154,11 @@ class DiskReclaimTest {
     }
 
     private static Optional<Administration.Snapshot> reclaim(RaftCluster cluster, MemberId id) throws Exception {
-        return cluster.member(id).administration().reclaimDisk().get(30, TimeUnit.SECONDS);
+        return cluster.member(id)
+                .administration()
+                .reclaimDisk()
+                .get(30, TimeUnit.SECONDS)
+                .snapshot();
     }
 
     private static V2Store store(RaftCluster cluster, MemberId id) {

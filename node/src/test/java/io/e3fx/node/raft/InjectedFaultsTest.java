@@ -12,6 +12,7 @@ import io.e3fx.node.machine.Leadership;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -165,6 +166,29 @@ final class InjectedFaultsTest {
         cluster.faults.get(contacted).heal();
 
         assertThat(transfer.get(30, TimeUnit.SECONDS).leader()).contains(leader);
+    }
+
+    @Test
+    void failedLeadershipTransferSaysThatTheLeaderIsUnchanged() throws Exception {
+        start(RaftCluster.withStableLeader(folder, 3, 1_000_000));
+        MemberId leader = cluster.leader();
+        List<MemberId> followers =
+                cluster.ids().stream().filter(id -> !id.equals(leader)).toList();
+        MemberId slow = followers.getFirst();
+        RaftCluster.await(
+                "both followers respond",
+                () -> cluster.member(leader).administration().details().followers().stream()
+                        .allMatch(follower -> follower.matchIndex() > 0));
+        // The first transfer waits for a member that lacks an entry, so Ratis rejects the second.
+        begin(slow, new Fault(Optional.of(leader), EnumSet.of(Direction.IN), new Effect.Drop()));
+        cluster.set(leader, "/missed", "x");
+        var _ = cluster.member(leader).administration().makeLeader(slow);
+
+        assertThat(cluster.member(leader).administration().makeLeader(followers.getLast()))
+                .failsWithin(Duration.ofSeconds(30))
+                .withThrowableThat()
+                .havingCause()
+                .withMessage("member " + followers.getLast() + " did not take over, so the leader is unchanged");
     }
 
     private boolean othersFollowAnother(MemberId old) {

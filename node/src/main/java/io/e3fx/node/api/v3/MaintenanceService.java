@@ -4,6 +4,7 @@ import io.e3fx.messages.DefragmentRequest;
 import io.e3fx.messages.DefragmentResponse;
 import io.e3fx.messages.DowngradeRequest;
 import io.e3fx.messages.DowngradeResponse;
+import io.e3fx.messages.FreedDisk;
 import io.e3fx.messages.HashKVRequest;
 import io.e3fx.messages.HashKVResponse;
 import io.e3fx.messages.HashRequest;
@@ -110,9 +111,9 @@ final class MaintenanceService {
     }
 
     private void reclaimDisk(Responder<DefragmentResponse> responder) {
-        var _ = context.member().administration().reclaimDisk().whenComplete((_, failure) -> {
+        var _ = context.member().administration().reclaimDisk().whenComplete((reclaimed, failure) -> {
             if (failure == null) {
-                responder.send(DefragmentResponse.getDefaultInstance());
+                responder.send(FreedDisk.response(reclaimed.hasFreed()));
             } else {
                 responder.reject(new CallStatus(
                         StatusCode.UNKNOWN, "etcdserver: defragmentation failed: " + failure.getMessage()));

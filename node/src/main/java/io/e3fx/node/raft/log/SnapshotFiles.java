@@ -147,6 +147,11 @@ public final class SnapshotFiles implements StateMachineStorage {
         return target;
     }
 
+    /** Returns the total size of the snapshots. */
+    public long sizeBytes() {
+        return Folders.sizeBytes(folder);
+    }
+
     /** Deletes the snapshots before the newest, which is the only one that a member reads. */
     public synchronized void deleteOlder() throws IOException {
         deleteAllButNewest(1);

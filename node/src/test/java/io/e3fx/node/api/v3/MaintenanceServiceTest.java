@@ -14,6 +14,7 @@ import io.e3fx.messages.DefragmentRequest;
 import io.e3fx.messages.DefragmentResponse;
 import io.e3fx.messages.DowngradeRequest;
 import io.e3fx.messages.DowngradeRequest.DowngradeAction;
+import io.e3fx.messages.FreedDisk;
 import io.e3fx.messages.HashKVRequest;
 import io.e3fx.messages.HashKVResponse;
 import io.e3fx.messages.HashRequest;
@@ -139,7 +140,7 @@ class MaintenanceServiceTest {
         DefragmentResponse done = methods.response(
                 SERVICE + "Defragment", DefragmentRequest.getDefaultInstance(), DefragmentResponse.class);
 
-        assertThat(done).isEqualTo(DefragmentResponse.getDefaultInstance());
+        assertThat(done).isEqualTo(FreedDisk.response(false));
         assertThat(needsSweep()).isFalse();
     }
 

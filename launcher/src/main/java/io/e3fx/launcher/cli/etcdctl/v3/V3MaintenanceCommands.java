@@ -6,6 +6,9 @@ import io.e3fx.messages.AlarmMember;
 import io.e3fx.messages.AlarmRequest;
 import io.e3fx.messages.AlarmResponse;
 import io.e3fx.messages.DefragmentRequest;
+import io.e3fx.messages.FreedDisk;
+import io.e3fx.messages.StatusRequest;
+import java.util.Optional;
 
 /** Implements etcdctl's {@code alarm} and {@code defrag} commands. */
 final class V3MaintenanceCommands {
@@ -64,8 +67,7 @@ final class V3MaintenanceCommands {
         boolean hasFailed = false;
         for (V3Connection.Target endpoint : V3MemberCommands.actionTargets(session)) {
             try {
-                session.sendTo(endpoint, V3Method.DEFRAGMENT, DefragmentRequest.newBuilder());
-                session.output().line("Finished defragmenting etcd member[" + endpoint + "]");
+                defragment(session, endpoint);
             } catch (EtcdException e) {
                 session.console()
                         .err()
@@ -75,6 +77,34 @@ final class V3MaintenanceCommands {
         }
         if (hasFailed) {
             throw new V3CommandException("");
+        }
+    }
+
+    private static void defragment(V3Session session, V3Connection.Target endpoint)
+            throws EtcdException, V3CommandException, InterruptedException {
+        Optional<Long> bytesBefore = databaseBytes(session, endpoint);
+        Optional<Boolean> hasFreed =
+                FreedDisk.of(session.sendTo(endpoint, V3Method.DEFRAGMENT, DefragmentRequest.newBuilder()));
+        session.output().line("Finished defragmenting etcd member[" + endpoint + "]");
+        if (hasFreed.isEmpty() && bytesBefore.isPresent()) {
+            hasFreed = databaseBytes(session, endpoint).map(bytes -> bytes < bytesBefore.get());
+        }
+        if (hasFreed.equals(Optional.of(false))) {
+            session.console()
+                    .err()
+                    .println("Note: this freed no disk space on " + endpoint
+                            + ". Old revisions keep their space until they are compacted.");
+        }
+    }
+
+    /** Empty if the member does not report it, which must not prevent the defragmentation. */
+    private static Optional<Long> databaseBytes(V3Session session, V3Connection.Target endpoint)
+            throws V3CommandException, InterruptedException {
+        try {
+            return Optional.of(session.sendTo(endpoint, V3Method.STATUS, StatusRequest.newBuilder())
+                    .getDbSize());
+        } catch (EtcdException _) {
+            return Optional.empty();
         }
     }
 }

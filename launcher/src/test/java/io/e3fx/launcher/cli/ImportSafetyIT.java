@@ -71,8 +71,86 @@ class ImportSafetyIT {
         String dump = file("dump.json", succeed("etcdctl", "get", "/app/a", "--keys-only", "-w", "json"));
         assertThat(run("import", dump, "--yes").err()).contains("nothing was imported", "would empty", "/app/a");
         assertThat(succeed("etcdctl", "get", "/app/a")).contains("kept");
-        assertThat(succeed("import", dump, "--prefix=/new")).contains("Created 1 key", "--keys-only");
-        assertThat(succeed("import", dump, "--prefix=/new")).contains("1 unchanged");
+        assertThat(succeed("import", dump, "--prefix=/new", "--nest")).contains("Created 1 key", "--keys-only");
+        assertThat(succeed("import", dump, "--prefix=/new", "--nest")).contains("1 unchanged");
+    }
+
+    @Test
+    void etcdctlJsonWithNamesOutsideThePrefixNeedsAnOption() throws IOException {
+        succeed("etcdctl", "put", "/staging/db/host", "db-2");
+        String dump = file("dump.json", run("export", "-", "--prefix=/staging").out());
+
+        assertThat(fail("import", dump, "--prefix=/production", "--yes"))
+                .contains("nothing was imported", "/staging/db/host", "--prefix", "--strip-prefix", "--nest");
+        assertThat(fail("import", dump, "--prefix=/production", "--strip-prefix=/stag"))
+                .contains("/staging/db/host is outside --strip-prefix");
+        assertThat(fail("import", dump, "--strip-prefix=/staging")).contains("need --prefix");
+        assertThat(fail("import", dump, "--prefix=/a", "--strip-prefix=/staging", "--nest"))
+                .contains("excludes");
+        assertThat(keyNames()).containsExactly("/staging/db/host");
+
+        assertThat(succeed("import", dump, "--prefix=/staging")).contains("1 unchanged");
+        succeed("import", dump, "--prefix=/production", "--strip-prefix=/staging");
+        succeed("import", dump, "--prefix=/", "--strip-prefix=/staging/");
+        succeed("import", dump, "--prefix=/old", "--nest");
+        succeed("import", file("other.json", "[{\"key\": \"a/b\", \"value\": \"1\"}]"), "--prefix=/list");
+        assertThat(keyNames())
+                .containsExactly(
+                        "/db/host", "/list/a/b", "/old/staging/db/host", "/production/db/host", "/staging/db/host");
+    }
+
+    @Test
+    void namesThatAllStartWithThePrefixNeedAnOption() throws IOException {
+        String full = file("app.yaml", "/app: {a: 1, list: [x]}");
+
+        assertThat(fail("import", full, "--prefix=/app", "--yes"))
+                .contains("nothing was imported", "/app/app/a", "--prefix", "--strip-prefix", "--nest");
+        assertThat(fail("import", file("b.yaml", "{/app: {a: 1}, b: []}"), "--prefix=/c", "--strip-prefix=/app"))
+                .contains("b is outside");
+        assertThat(keyNames()).isEmpty();
+
+        succeed("import", full, "--prefix=/app", "--strip-prefix=/app");
+        assertThat(succeed("import", full, "--prefix=/")).contains("2 unchanged");
+        assertThat(succeed("import", full, "--prefix=/app", "--nest")).doesNotContain("warning");
+        succeed("import", file("some.env", "/b/a=1\nc=2"), "--prefix=/b");
+        assertThat(keyNames())
+                .containsExactly("/app/a", "/app/app/a", "/app/app/list/0", "/app/list/0", "/b/b/a", "/b/c");
+    }
+
+    @Test
+    void emptyListSaysThatReplacingItDeletesKeys() throws IOException {
+        succeed("import", file("a.yaml", "nodes: [a, b]"));
+
+        assertThat(succeed("import", file("a.yaml", "nodes: []"), "--replace-lists", "--yes"))
+                .contains("1 list is empty, so --replace-lists deletes its keys: nodes", "Deleted 2 keys")
+                .doesNotContain("no items to import");
+    }
+
+    @Test
+    void defragSaysIfItHasFreedNothing() throws IOException {
+        succeed("import", file("large.env", keys(10, 100_000)));
+        succeed("etcdctl", "del", "--prefix", "k");
+        succeed("etcdctl", "compaction", "--physical", revision());
+
+        assertThat(succeed("etcdctl", "defrag", "--command-timeout=60s")).doesNotContain("freed no");
+        assertThat(succeed("etcdctl", "defrag", "--command-timeout=60s")).contains("Finished", "freed no disk space");
+    }
+
+    private String revision() {
+        return succeed("etcdctl", "get", "k", "-w", "json").replaceAll("(?s).*\"revision\":(\\d+).*", "$1");
+    }
+
+    private List<String> keyNames() {
+        return succeed("etcdctl", "get", "", "--prefix", "--keys-only")
+                .lines()
+                .filter(line -> !line.isEmpty())
+                .toList();
+    }
+
+    private String fail(String... arguments) {
+        CommandRun run = run(arguments);
+        assertThat(run.status()).as(run.out()).isNotZero();
+        return run.err();
     }
 
     /** Values of just over half a page waste the most space. */

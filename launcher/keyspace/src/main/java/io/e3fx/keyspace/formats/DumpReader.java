@@ -71,7 +71,11 @@ final class DumpReader {
         hasMore = false;
         for (; in.nextValue() != JsonToken.END_OBJECT; in.skipChildren()) {
             switch (in.currentName()) {
-                case "kvs", "entries" -> visitArray(in, visitor);
+                case "kvs" -> {
+                    entries.beginRangeResponse();
+                    visitArray(in, visitor);
+                }
+                case "entries" -> visitArray(in, visitor);
                 case "count" -> count = in.getValueAsInt();
                 case "more" -> hasMore = in.getValueAsBoolean();
                 case "version" -> {

@@ -20,6 +20,7 @@ final class EntryCollector implements EntrySink {
     private final Losses.Collector losses = Losses.Collector.ofImport(Losses.NONE);
     private final List<Bytes> lists = new ArrayList<>();
     private Naming naming = Naming.RELATIVE;
+    private boolean isRangeResponse;
     private int count;
     private int skippedLeasedCount;
     private long totalBytes;
@@ -92,6 +93,15 @@ final class EntryCollector implements EntrySink {
         for (FileEntry entry : keys.entries()) {
             add(entry, 0);
         }
+    }
+
+    /** Notes that the file is etcdctl's JSON. */
+    void beginRangeResponse() {
+        isRangeResponse = true;
+    }
+
+    boolean isRangeResponse() {
+        return isRangeResponse;
     }
 
     /** Notes that the file starts like a flat export. */

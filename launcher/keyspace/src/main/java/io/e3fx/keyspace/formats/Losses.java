@@ -4,6 +4,7 @@ import io.e3fx.keyspace.task.Messages;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -59,6 +60,14 @@ public record Losses(Map<Loss, List<String>> names, Map<Loss, Integer> counts) {
         Collector all = Collector.ofImport(this);
         all.addAll(others);
         return all.losses();
+    }
+
+    public Losses without(Loss loss) {
+        Map<Loss, List<String>> otherNames = new HashMap<>(names);
+        Map<Loss, Integer> otherCounts = new HashMap<>(counts);
+        otherNames.remove(loss);
+        otherCounts.remove(loss);
+        return new Losses(otherNames, otherCounts);
     }
 
     /** Returns one sentence for each kind of loss. */

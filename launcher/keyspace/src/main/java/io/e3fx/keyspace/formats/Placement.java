@@ -5,8 +5,10 @@ import io.e3fx.client.Key;
 import io.e3fx.client.tree.TreePath;
 import io.e3fx.keyspace.formats.FileContents.Naming;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * The rule that turns a name in a file and a prefix into a key, and {@linkplain #name its inverse}. Immutable.
@@ -86,6 +88,16 @@ record Placement(Bytes prefix, char separator, Naming naming, boolean doublesSep
         return replaced.equals(prefix)
                 ? isInside(name, prefix, separator)
                 : name.has(0, separator) && !(naming == Naming.FLAT && name.has(1, separator));
+    }
+
+    /** Returns the first name of a key or a list that is outside the replaced directory, if there is such a directory. */
+    Optional<Bytes> firstOutside(Iterable<FileEntry> entries, List<Bytes> lists) {
+        if (replaced.isEmpty()) {
+            return Optional.empty();
+        }
+        return Stream.concat(StreamSupport.stream(entries.spliterator(), false).map(FileEntry::name), lists.stream())
+                .filter(name -> !isInside(name, replaced, separator))
+                .findFirst();
     }
 
     static boolean isInside(Bytes key, Bytes directory, char separator) {

@@ -41,7 +41,7 @@ public record SourceDirectory(Bytes prefix, List<Bytes> choices, Bytes extent) {
         boolean isDump = file.naming() == Naming.WHOLE;
         Bytes kept = isDump ? destination : Bytes.EMPTY;
         if (options.sourceHints().isEmpty()) {
-            return new SourceDirectory(kept, List.of(), Bytes.EMPTY);
+            return new SourceDirectory(options.stripped().orElse(kept), List.of(), Bytes.EMPTY);
         }
         Hints hints = options.sourceHints().get();
         List<Bytes> shared = directories(commonStart(entries, separator), separator);

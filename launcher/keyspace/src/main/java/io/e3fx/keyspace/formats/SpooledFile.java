@@ -38,6 +38,7 @@ public final class SpooledFile implements AutoCloseable {
     private final Set<Key> unexpanded;
     private final Predicate<TreePath> mayOmit;
     private final SourceDirectory sourceDirectory;
+    private final Optional<Bytes> nameOutside;
     private long keyCount;
     private boolean hasLeadingSeparator;
 
@@ -85,6 +86,11 @@ public final class SpooledFile implements AutoCloseable {
             sourceDirectory = SourceDirectory.of(found.contents(), entries, prefix, separator, options);
             Placement placement =
                     Placement.of(found.contents().naming(), entries, sourceDirectory, prefix, separator, warnings);
+            boolean expectsAllInside =
+                    found.isRangeResponse() || options.stripped().isPresent();
+            nameOutside = expectsAllInside
+                    ? placement.firstOutside(entries, found.contents().lists())
+                    : Optional.empty();
             for (Spool.Item<FileEntry> item : named) {
                 spool.add(
                         placement.key(item.sortKey()), item.rank(), item.entry().withName(Bytes.EMPTY));
@@ -160,6 +166,14 @@ public final class SpooledFile implements AutoCloseable {
 
     public FileTraits traits() {
         return new FileTraits(!lists.isEmpty(), keyCount > 0 && !hasLeadingSeparator, sourceDirectory, unexpanded);
+    }
+
+    /**
+     * Returns a name that is outside the {@linkplain ReadOptions#stripped stripped} directory. Without that option, it is
+     * a name of etcdctl's JSON that is outside the destination.
+     */
+    public Optional<Bytes> nameOutside() {
+        return nameOutside;
     }
 
     public Losses losses() {

@@ -24,6 +24,7 @@ import io.e3fx.keyspace.kubernetes.RestoreHazards;
 import io.e3fx.keyspace.plan.Plan;
 import io.e3fx.keyspace.plan.PlanSize;
 import io.e3fx.keyspace.task.KeyTally;
+import io.e3fx.keyspace.task.Messages;
 import io.e3fx.keyspace.task.QuotaGuard;
 import io.e3fx.keyspace.task.TaskFailure;
 import io.e3fx.keyspace.tree.guard.KubernetesGuard;
@@ -69,6 +70,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  e3fx import config.yaml --prefix /app --dry-run",
+            "  e3fx import staging.json --strip-prefix /staging --prefix /production",
             "  e3fx import keys.csv --endpoints 10.0.0.1:2379 --user root --yes"
         })
 public final class ImportCommand extends Subcommand {
@@ -96,11 +98,8 @@ public final class ImportCommand extends Subcommand {
     @Mixin
     private final YesOption yes = new YesOption();
 
-    @Option(
-            names = "--prefix",
-            paramLabel = "PREFIX",
-            description = "Directory to import into (default: the names in the file are the keys).")
-    private String prefix = "";
+    @Mixin
+    private final ImportPrefix prefix = new ImportPrefix();
 
     @Option(
             names = "--lists",
@@ -180,20 +179,25 @@ public final class ImportCommand extends Subcommand {
         if (isPiped()) {
             options.forbidPrompt();
         }
+        ReadOptions reading = prefix.applyTo(
+                new ReadOptions(lists, documents).with(includesLeased ? LeasedKeys.INCLUDE : LeasedKeys.SKIP),
+                options.separator());
         Target target = options.resolve(cluster.name());
-        ReadOptions reading =
-                new ReadOptions(lists, documents).with(includesLeased ? LeasedKeys.INCLUDE : LeasedKeys.SKIP);
         try (SpooledFile keys = isPiped()
-                        ? new SpooledFile(context.console().in(), inputFormat, prefix, options.separator(), reading)
+                        ? new SpooledFile(
+                                context.console().in(), inputFormat, prefix.directory(), options.separator(), reading)
                         : new SpooledFile(
-                                new ImportSource.OnDisk(file, inputFormat), prefix, options.separator(), reading);
+                                new ImportSource.OnDisk(file, inputFormat),
+                                prefix.directory(),
+                                options.separator(),
+                                reading);
                 V3Client client = target.connect();
                 progress) {
-            Losses losses = keys.losses();
-            (isDryRun ? losses.describeFully(ENGLISH) : losses.describe(ENGLISH)).forEach(context::warn);
-            if (losses.count(Loss.LEASED) > 0) {
-                context.warn("--include-leased imports the skipped keys without expiry");
+            Optional<String> doubt = prefix.doubt(keys);
+            if (doubt.isPresent()) {
+                throw rejected(doubt.get());
             }
+            warn(keys.losses());
             importKeys(keys, client, target);
             return ExitCode.OK;
         } catch (InvalidFileException e) {
@@ -205,6 +209,17 @@ public final class ImportCommand extends Subcommand {
             throw rejected(TransferTexts.describe(e, "--documents") + advice);
         } catch (EtcdException | UncheckedIOException e) {
             throw rejected(CommandFailure.describe(e));
+        }
+    }
+
+    private void warn(Losses all) {
+        // Only --nest gets this far with a repeated directory, and it asks for that.
+        Losses losses = all.without(Loss.REPEATED_DIRECTORY);
+        Messages texts = (name, arguments) -> ENGLISH.get(
+                replacesLists && name.equals("loss." + Loss.EMPTY_LIST) ? "import.emptyListReplaces" : name, arguments);
+        (isDryRun ? losses.describeFully(texts) : losses.describe(texts)).forEach(context::warn);
+        if (losses.count(Loss.LEASED) > 0) {
+            context.warn("--include-leased imports the skipped keys without expiry");
         }
     }
 

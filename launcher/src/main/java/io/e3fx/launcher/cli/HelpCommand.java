@@ -2,6 +2,9 @@ package io.e3fx.launcher.cli;
 
 import io.e3fx.launcher.cli.command.ExitCode;
 import io.e3fx.launcher.cli.terminal.Console;
+import io.e3fx.launcher.cluster.ExtraFlags;
+import io.e3fx.launcher.cluster.spec.ClusterException;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -16,6 +19,15 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(name = "help", aliases = "h", description = "Show help for a command.")
 final class HelpCommand implements Callable<Integer> {
 
+    private static final String APP_HELP = """
+            Usage: e3fx app [FILE]
+            Open the desktop app, as 'e3fx' alone does. If it is running, use its window.
+                  [FILE]   Snapshot or other backup to open.
+
+            Examples:
+              e3fx app
+              e3fx app backup.db""";
+
     private final Console console;
 
     @Spec
@@ -29,7 +41,17 @@ final class HelpCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws ClusterException, IOException, InterruptedException {
+        // These are separate programs, which the parser does not know.
+        boolean isTopLevel = spec.parent().parent() == null;
+        if (isTopLevel && path.equals(List.of("app"))) {
+            console.rawOut().println(APP_HELP);
+            return ExitCode.OK;
+        }
+        if (isTopLevel && path.equals(List.of("node"))) {
+            console.rawOut().println(ExtraFlags.help());
+            return ExitCode.OK;
+        }
         CommandLine line = spec.parent().commandLine();
         for (String name : path) {
             CommandLine next = line.getSubcommands().get(name);

@@ -100,7 +100,7 @@ public record AuthRecord(Path folder) {
     }
 
     /** Whether the first member that responds has auth enabled in either keyspace. */
-    private static boolean isEnabled(ClusterStatus cluster) throws InterruptedException {
+    public static boolean isEnabled(ClusterStatus cluster) throws InterruptedException {
         LocalAccess access = cluster.layout().access();
         ClientLimits limits = access.checkLimits();
         for (MemberLayout member : cluster.awake()) {

@@ -37,7 +37,6 @@ public final class ExtraFlags {
             new Owned(
                     ".*((cert|key|ca|crl)-file|cert-auth|cert-allowed-.*|auto-tls)",
                     "'e3fx up --tls' manages the certificates"),
-            new Owned("enable-v2", "e3fx manages the members through the v2 API"),
             new Owned(
                     "config-file|log-outputs?|exit-on-stdin-close|(stay|setup)-file|fault-injection|local-cluster|version|help|h",
                     "e3fx manages the member processes"));
@@ -113,6 +112,13 @@ public final class ExtraFlags {
         }
     }
 
+    /** Returns a member's description of all its flags, from a short-lived process. */
+    public static String help() throws ClusterException, IOException, InterruptedException {
+        List<String> command = NodeRuntime.find().command(List.of("-Xlog:disable"), List.of("--help"));
+        return awaitOutput(
+                ChildJvm.processBuilder(command).redirectErrorStream(true).start(), CHECK_TIMEOUT);
+    }
+
     /** Returns the output of a process once it exits. Kills the process on a timeout or an interrupt. */
     static String awaitOutput(Process process, Duration timeout) throws IOException, InterruptedException {
         FutureTask<byte[]> output = new FutureTask<>(process.getInputStream()::readAllBytes);
@@ -138,6 +144,9 @@ public final class ExtraFlags {
         if (!SYNTAX.matcher(flag).matches()) {
             throw new ClusterException(
                     "'" + flag + "' is not a member flag: write --NAME=VALUE, such as --max-txn-ops=16");
+        }
+        if (flag.matches("--?enable-v2=(0|f|F|false|False|FALSE)")) {
+            throw new ClusterException(flag + " cannot be a member flag: e3fx manages the members through the v2 API");
         }
         for (Owned owned : OWNED) {
             if (name(flag).matches(owned.namePattern())) {

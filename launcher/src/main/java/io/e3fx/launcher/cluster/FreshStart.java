@@ -101,13 +101,13 @@ public final class FreshStart {
     }
 
     /** Replaces the data of the stopped cluster, and takes ownership of it. */
-    public LocalCluster open(NodeRuntime runtime, ClusterListener listener)
+    public LocalCluster open(LocalCluster.Tenure tenure, NodeRuntime runtime, ClusterListener listener)
             throws ClusterException, InterruptedException {
         if (spec.snapshot().isPresent()) {
-            return LocalCluster.open(ClusterOpening.replacing(cluster.folder(), spec), spec, runtime, listener);
+            return LocalCluster.open(ClusterOpening.replacing(cluster.folder(), spec), spec, tenure, runtime, listener);
         }
         replaceData();
-        return LocalCluster.open(cluster.folder(), spec, runtime, listener);
+        return LocalCluster.open(cluster.folder(), spec, tenure, runtime, listener);
     }
 
     /** Replaces the data of the stopped cluster with a copy of the snapshot, or with nothing, for its next start. */

@@ -49,7 +49,7 @@ public final class LocalCluster implements AutoCloseable {
     private static final Duration COMMANDS_TIMEOUT = Duration.ofMinutes(5);
 
     /** Whether this owner holds a detached cluster only to execute commands. */
-    private final boolean isTemporary;
+    private final Tenure tenure;
 
     private final ClusterOpening opening;
     private final ClusterSetup setup;
@@ -65,10 +65,19 @@ public final class LocalCluster implements AutoCloseable {
     private volatile boolean hasReportedLeader;
     private volatile Optional<SpooledFile> seed = Optional.empty();
 
-    private LocalCluster(ClusterOpening opening, boolean isTemporary, NodeRuntime runtime, ClusterListener listener)
+    /** How long the owner means to hold the cluster. Another process waits for any but a lasting owner. */
+    public enum Tenure {
+        LASTING,
+        /** Until the members are ready and detached, as with {@code up --detach}. */
+        START,
+        /** While it executes commands on a detached cluster. */
+        COMMANDS
+    }
+
+    private LocalCluster(ClusterOpening opening, Tenure tenure, NodeRuntime runtime, ClusterListener listener)
             throws IOException {
         this.opening = opening;
-        this.isTemporary = isTemporary;
+        this.tenure = tenure;
         this.setup = new ClusterSetup(opening.files().folder());
         this.members = new OwnedMembers(opening.files(), opening.cluster(), runtime, listener);
         this.changes = new MemberChanges(members);
@@ -104,12 +113,20 @@ public final class LocalCluster implements AutoCloseable {
      */
     public static LocalCluster open(Path folder, ClusterSpec spec, NodeRuntime runtime, ClusterListener listener)
             throws ClusterException, InterruptedException {
-        return open(ClusterOpening.of(folder, spec), spec, runtime, listener);
+        return open(folder, spec, Tenure.LASTING, runtime, listener);
     }
 
-    static LocalCluster open(ClusterOpening opening, ClusterSpec spec, NodeRuntime runtime, ClusterListener listener)
+    /** Like {@link #open(Path, ClusterSpec, NodeRuntime, ClusterListener)}, for an owner with this tenure. */
+    public static LocalCluster open(
+            Path folder, ClusterSpec spec, Tenure tenure, NodeRuntime runtime, ClusterListener listener)
+            throws ClusterException, InterruptedException {
+        return open(ClusterOpening.of(folder, spec), spec, tenure, runtime, listener);
+    }
+
+    static LocalCluster open(
+            ClusterOpening opening, ClusterSpec spec, Tenure tenure, NodeRuntime runtime, ClusterListener listener)
             throws ClusterException {
-        LocalCluster cluster = open(opening, false, runtime, listener);
+        LocalCluster cluster = open(opening, tenure, runtime, listener);
         cluster.seed = spec.seed();
         return cluster;
     }
@@ -117,14 +134,14 @@ public final class LocalCluster implements AutoCloseable {
     /** Takes ownership of a detached cluster. Assigns ports only to the members in {@code starting}. */
     static LocalCluster takeOver(Path folder, Set<String> starting, NodeRuntime runtime)
             throws ClusterException, InterruptedException {
-        return open(ClusterOpening.takeOver(folder, starting), true, runtime, _ -> {});
+        return open(ClusterOpening.takeOver(folder, starting), Tenure.COMMANDS, runtime, _ -> {});
     }
 
     private static LocalCluster open(
-            ClusterOpening opening, boolean isTemporary, NodeRuntime runtime, ClusterListener listener)
+            ClusterOpening opening, Tenure tenure, NodeRuntime runtime, ClusterListener listener)
             throws ClusterException {
         try {
-            LocalCluster cluster = new LocalCluster(opening, isTemporary, runtime, listener);
+            LocalCluster cluster = new LocalCluster(opening, tenure, runtime, listener);
             cluster.begin();
             return cluster;
         } catch (IOException e) {
@@ -135,7 +152,7 @@ public final class LocalCluster implements AutoCloseable {
 
     private void begin() throws IOException {
         try {
-            if (opening.runningProcesses().isEmpty() && !isTemporary) {
+            if (opening.runningProcesses().isEmpty() && tenure != Tenure.COMMANDS) {
                 members.markStopped();
             }
             opening.portShifts().forEach(members::emit);
@@ -267,7 +284,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Responds to a process that asks for the cluster. */
     private OwnerLink.Release release() {
-        if (isTemporary) {
+        if (tenure != Tenure.LASTING) {
             return OwnerLink.Release.AFTER_COMMANDS;
         }
         return handler.releaseIfIdle() ? OwnerLink.Release.NOW : OwnerLink.Release.REJECTED;
@@ -359,7 +376,7 @@ public final class LocalCluster implements AutoCloseable {
      */
     @Override
     public void close() {
-        if (isTemporary) {
+        if (tenure == Tenure.COMMANDS) {
             handler.drain(COMMANDS_TIMEOUT);
         } else if (isDetached()) {
             handler.drain(OwnerLock.HANDOVER_TIMEOUT);

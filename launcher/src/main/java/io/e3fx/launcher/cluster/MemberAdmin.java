@@ -89,7 +89,7 @@ public record MemberAdmin(MemberLayout member, ClientLimits limits, Optional<Mem
     }
 
     /** The member's view of the consensus; empty if the member does not respond. */
-    Optional<RaftStatus> raft() throws InterruptedException {
+    public Optional<RaftStatus> raft() throws InterruptedException {
         return poll(AdminClient::raft);
     }
 

@@ -51,6 +51,8 @@ public class AuthIT {
             String warning = "the v3 keyspace is unprotected";
             assertThat(run("status").contains("keyspace is unprotected")).isEqualTo(isV3Open);
             assertThat(run("status", "--json")).contains("\"unprotectedKeyspace\":" + (isV3Open ? "\"v3\"" : "null"));
+            assertThat(run("status", "--json")).containsPattern("\"raftTerm\":\\d+,\"etcdIndex\":\\d+");
+            assertThat(run("ps", "--json")).doesNotContain("\"raftTerm\":null", "\"raftIndex\":null");
             run("save", home.resolve("saved").toString());
 
             run("remove", "etcd3", "--yes");

@@ -57,6 +57,7 @@ class MainTest {
                 .contains("--swap-with-index")
                 .isEqualTo(run("ctl", "set", "--help").out());
         assertThat(run("help", "up").out()).contains("Ctrl+C");
+        assertThat(run("help", "app").out()).startsWith("Usage: e3fx app [FILE]");
         assertThat(run("help", "nosuch"))
                 .isEqualTo(new CommandRun(2, "", "e3fx: unknown command 'nosuch'\nTry: e3fx help\n"));
     }

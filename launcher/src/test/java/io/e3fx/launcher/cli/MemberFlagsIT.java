@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.launcher.cluster.KnownCluster;
 import io.e3fx.launcher.cluster.files.ClusterFixture;
+import io.e3fx.launcher.cluster.spec.MemberLayout;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +32,8 @@ class MemberFlagsIT {
             max-txn-ops=16                | write --NAME=VALUE
             -data-dir=x                   | each member needs its own value
             --peer-cert-file=x            | up --tls
+            --enable-v2=false             | through the v2 API
+            -enable-v2=0                  | through the v2 API
             --max-txn-opz=16              | not defined
             --auth-token                  | needs an argument
             --election-timeout=1          | --heartbeat-interval[100ms]
@@ -76,6 +80,43 @@ class MemberFlagsIT {
         assertThat(CommandRun.of(home, "eject").out())
                 .contains("--auto-compaction-retention=1h --quota-backend-bytes=2000000")
                 .doesNotContain("=1000000", "pre-vote", "--auto-compaction-mode");
+    }
+
+    @Test
+    void explicitEnableV2KeepsV2KeysOpenBesideV3Auth() throws Exception {
+        Path folder = ClusterFixture.prepare(home.resolve("clusters/default"), 1);
+        up("--member-flag=--enable-v2");
+        MemberLayout member = new KnownCluster(folder).readStatus().layout().member("etcd1");
+
+        AuthIT.enableAuth(member, "v3");
+
+        AuthIT.send(member, "PUT", "/v2/keys/open?value=1", "");
+        assertThat(CommandRun.of(home, "status").out()).contains("the v2 keyspace is unprotected");
+    }
+
+    @Test
+    void defragSaysIfAMemberHasFreedNothing() throws Exception {
+        Path folder = ClusterFixture.prepare(home.resolve("clusters/default"), 1);
+        up();
+        String url = new KnownCluster(folder).endpoints().getFirst().toString();
+        Map<String, String> shell = Map.of("ETCDCTL_ENDPOINTS", url);
+        CommandRun.untimed("x".repeat(1 << 20), shell, "etcdctl", "put", "a").assertStatus(0);
+        CommandRun.untimed("", shell, "etcdctl", "defrag").assertStatus(0);
+        assertThat(CommandRun.untimed("", shell, "etcdctl", "defrag").err()).contains("freed no disk space");
+
+        CommandRun.untimed("", shell, "etcdctl", "del", "a").assertStatus(0);
+        CommandRun.untimed("", shell, "etcdctl", "compaction", "3").assertStatus(0);
+
+        assertThat(CommandRun.untimed("", shell, "etcdctl", "defrag"))
+                .isEqualTo(new CommandRun(0, "Finished defragmenting etcd member[" + url + "]\n", ""));
+    }
+
+    @Test
+    void helpOfNodeListsItsFlags() {
+        CommandRun help = CommandRun.of(home, "help", "node");
+
+        help.assertStatus(0);
+        assertThat(help.out()).contains("--initial-cluster", "--enable-v2");
     }
 
     private CommandRun up(String... options) throws Exception {

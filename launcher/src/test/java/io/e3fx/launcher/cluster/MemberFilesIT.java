@@ -61,7 +61,7 @@ class MemberFilesIT {
             execute(new ClusterCommand.Kill(member));
         }
         cluster.close();
-        start(FreshStart.check(known, saved).open(NodeRuntime.find(), _ -> {}));
+        start(FreshStart.check(known, saved).open(LocalCluster.Tenure.LASTING, NodeRuntime.find(), _ -> {}));
         assertWatchesFail(revision, index);
         assertThat(post("kv/range", KEY)).contains(SAVED);
         assertThat(send(request("/v2/keys/a"))).contains("saved");

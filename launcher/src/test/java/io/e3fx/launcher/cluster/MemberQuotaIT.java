@@ -30,7 +30,8 @@ class MemberQuotaIT {
         SaveFiles.write(home.resolve("saved"), 3, 1);
         Optional<MemberMemory> memory = Optional.of(MemberMemory.parse("512m"));
         ClusterSpec spec = ClusterSpec.ANY.withMemory(memory).withSnapshot(new SavedCluster(home.resolve("saved")));
-        try (LocalCluster cluster = FreshStart.check(known, spec).open(NodeRuntime.find(), _ -> {})) {
+        try (LocalCluster cluster =
+                FreshStart.check(known, spec).open(LocalCluster.Tenure.LASTING, NodeRuntime.find(), _ -> {})) {
             cluster.start();
             cluster.awaitReady(TIMEOUT);
             SpaceQuota reported = known.storage(known.readStatus()).quota().orElseThrow();
@@ -89,7 +90,8 @@ class MemberQuotaIT {
         ClusterSpec tight = withFlags("--quota-backend-bytes=3500000");
         ClusterSpec spec = tight.withSnapshot(new SavedCluster(home.resolve("saved")));
         ClusterSpec full = withFlags("--quota-backend-bytes=2000000");
-        try (LocalCluster cluster = FreshStart.check(known, spec).open(NodeRuntime.find(), _ -> {})) {
+        try (LocalCluster cluster =
+                FreshStart.check(known, spec).open(LocalCluster.Tenure.LASTING, NodeRuntime.find(), _ -> {})) {
             cluster.start();
             cluster.awaitReady(TIMEOUT);
             MemberQuota.of(Optional.empty(), full.memberFlags().orElseThrow()).requireKeepsData(known);

@@ -56,7 +56,7 @@ class MemberRolesTest {
         return new View(
                 name,
                 new RaftStatus(
-                        name, Optional.of(leader), raftTerm, 0, 0, 0, List.of("a", "b", "c"), List.of("learner")),
+                        name, Optional.of(leader), raftTerm, 0, 0, 0, 0, List.of("a", "b", "c"), List.of("learner")),
                 false);
     }
 }

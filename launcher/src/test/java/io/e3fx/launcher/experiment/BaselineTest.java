@@ -84,6 +84,6 @@ class BaselineTest {
 
     private static RaftStatus status(
             String id, String leader, long flushedIndex, List<String> voters, List<String> learners) {
-        return new RaftStatus(id, Optional.of(leader), 1, flushedIndex, 10, 10, voters, learners);
+        return new RaftStatus(id, Optional.of(leader), 1, flushedIndex, 10, 10, 0, voters, learners);
     }
 }

@@ -118,6 +118,7 @@ public final class AdminClient implements AutoCloseable {
                 raft.object("log").number("flushedIndex"),
                 raft.object("log").number("committedIndex"),
                 raft.object("log").number("appliedIndex"),
+                raft.number("etcdIndex"),
                 raft.texts("voters"),
                 raft.texts("learners"));
     }

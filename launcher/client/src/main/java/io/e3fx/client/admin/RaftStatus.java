@@ -7,6 +7,7 @@ import java.util.Optional;
  * One member's view of the consensus. IDs are hexadecimal, indexes are those of the Raft log. Immutable.
  *
  * @param flushedIndex the last entry that the member has fsynced
+ * @param etcdIndex the index of the newest change of the v2 keys
  */
 public record RaftStatus(
         String memberId,
@@ -15,6 +16,7 @@ public record RaftStatus(
         long flushedIndex,
         long committedIndex,
         long appliedIndex,
+        long etcdIndex,
         List<String> voterIds,
         List<String> learnerIds) {
 

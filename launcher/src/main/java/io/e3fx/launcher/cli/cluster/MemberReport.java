@@ -4,8 +4,10 @@ import io.e3fx.client.ClientOptions;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Reply;
 import io.e3fx.client.admin.MemberFaults;
+import io.e3fx.client.admin.RaftStatus;
 import io.e3fx.client.cluster.MemberPoller;
 import io.e3fx.client.cluster.MemberPoller.Response;
+import io.e3fx.client.cluster.MemberStats;
 import io.e3fx.client.kv.KeyRange;
 import io.e3fx.client.transport.Endpoint;
 import io.e3fx.client.transport.FanOut;
@@ -75,13 +77,36 @@ record MemberReport(
         try {
             if (response.isPresent()) {
                 report = new MemberReport(observed, client.via(address).isReady(), false, response, faults);
-                Response indexed = poller.withIndexes(address, response.get(), KeyRange.ALL);
+                Response indexed = withIndexes(poller, observed, response.get());
                 return new MemberReport(observed, report.isServing(), false, Optional.of(indexed), faults);
             }
         } catch (EtcdException _) {
-            // Return the partial report: the member has stopped responding, or reads require a login.
+            // Return the partial report: the member has stopped responding.
         }
         return report;
+    }
+
+    /** If a read needs a password that is not stored, the member's admin API has the same numbers. */
+    private static Response withIndexes(MemberPoller poller, ClusterStatus.ObservedMember observed, Response response)
+            throws EtcdException, InterruptedException {
+        Reply<MemberStats> stats = response.stats();
+        try {
+            return poller.withIndexes(observed.member().endpoint(), response, KeyRange.ALL);
+        } catch (EtcdException e) {
+            if (!e.mayNeedLogin()) {
+                throw e;
+            }
+            RaftStatus raft = admin(observed).raft().orElseThrow(() -> e);
+            return new Response(
+                    new Reply<>(
+                            stats.value(),
+                            OptionalLong.of(raft.etcdIndex()),
+                            OptionalLong.of(raft.appliedIndex()),
+                            OptionalLong.of(raft.raftTerm()),
+                            stats.clusterId(),
+                            stats.endpoint()),
+                    response.latency());
+        }
     }
 
     /**

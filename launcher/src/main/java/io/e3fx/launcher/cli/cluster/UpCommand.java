@@ -183,8 +183,8 @@ public final class UpCommand extends Subcommand {
                 // Opening unpacks and copies a backup, which Ctrl+C must not leave behind.
                 try (Interruption _ = from.isPresent() ? new Interruption() : null) {
                     opened = replacement.isPresent()
-                            ? replacement.get().open(NodeRuntime.find(), report)
-                            : LocalCluster.open(known.folder(), requestedSpec, NodeRuntime.find(), report);
+                            ? replacement.get().open(tenure(), NodeRuntime.find(), report)
+                            : LocalCluster.open(known.folder(), requestedSpec, tenure(), NodeRuntime.find(), report);
                 } catch (ClusterInUseException e) {
                     if (replacement.isPresent() || !new AppCluster(known).isOwned()) {
                         throw e;
@@ -213,6 +213,10 @@ public final class UpCommand extends Subcommand {
         } finally {
             shutdown.finished();
         }
+    }
+
+    private LocalCluster.Tenure tenure() {
+        return detach ? LocalCluster.Tenure.START : LocalCluster.Tenure.LASTING;
     }
 
     /**

@@ -20,6 +20,7 @@ import io.e3fx.launcher.cluster.NodeCommand;
 import io.e3fx.launcher.cluster.NodeRuntime;
 import io.e3fx.launcher.cluster.RootLogin;
 import io.e3fx.launcher.cluster.StorageStatus;
+import io.e3fx.launcher.cluster.StoredPassword;
 import io.e3fx.launcher.cluster.process.ProcessState;
 import io.e3fx.launcher.cluster.spec.ClusterEvent;
 import io.e3fx.launcher.cluster.spec.ClusterException;
@@ -38,6 +39,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -372,7 +374,14 @@ public final class UpReport implements ClusterListener {
 
     private static RootLogin login(ClusterStatus cluster) throws ClusterException, InterruptedException {
         try {
-            return new AuthRecord(cluster.layout().folder()).login(cluster, ApiVersion.V2);
+            RootLogin stored = new AuthRecord(cluster.layout().folder()).login(cluster, ApiVersion.V2);
+            if (stored.isUsed() || !AuthRecord.isEnabled(cluster)) {
+                return stored;
+            }
+            // A client has enabled auth, so only the user knows the password.
+            String advice = StoredPassword.advice(cluster.layout().access(), ApiVersion.V2)
+                    .message();
+            return new RootLogin(Optional.empty(), Optional.of(advice));
         } catch (IOException e) {
             throw new ClusterException("cannot read " + ClusterException.reason(e), e);
         }
@@ -383,8 +392,9 @@ public final class UpReport implements ClusterListener {
         String name = String.valueOf(access.folder().getFileName());
         String env =
                 console.isTerminal() ? shell.line(programs.e3fx("env", name)) : ClusterName.commandLine("env", name);
-        List<String> lines = new ArrayList<>(
-                List.of("  " + shell.evaluate(env), "  " + shell.line(programs.etcdctl()) + " put foo \"Hello foo\""));
+        String user = login.advice().isPresent() ? " --user root" : "";
+        List<String> lines = new ArrayList<>(List.of(
+                "  " + shell.evaluate(env), "  " + shell.line(programs.etcdctl()) + user + " put foo \"Hello foo\""));
         List<String> curl = new ArrayList<>(access.curlTlsOptions());
         if (login.isUsed()) {
             curl.addAll(

@@ -36,7 +36,7 @@ public record OwnerLink(int port, String secret) {
     public enum Release {
         /** The owner has no running member, or is closing anyway. */
         NOW,
-        /** The owner holds a detached cluster only while it executes commands. */
+        /** The owner holds the cluster only while it starts it detached, or executes commands. */
         AFTER_COMMANDS,
         REJECTED
     }

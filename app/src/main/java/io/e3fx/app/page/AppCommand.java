@@ -153,6 +153,7 @@ public record AppCommand(
             "moveLinesDown", "Alt+Down", Place.PAGE, Needs.of(Need.DRAFT, Target.SELECTION, LOADED_EDITOR));
     public static final AppCommand COPY_SETTING_PATH =
             new AppCommand("copySettingPath", Place.PAGE, Needs.of(LOADED_EDITOR));
+    public static final AppCommand DECODE = new AppCommand("decode", Place.PAGE, Needs.of(LOADED_EDITOR));
     public static final AppCommand FOLD =
             new AppCommand("fold", "Shortcut+Shift+Open Bracket", Place.PAGE, Needs.of(LOADED_EDITOR));
     public static final AppCommand UNFOLD =

@@ -257,7 +257,7 @@ final class MenuModel {
     private Menu keyMenu() {
         Menu value = menu(
                 "value",
-                items(AppCommand.COMPARE, AppCommand.COPY_SETTING_PATH),
+                items(AppCommand.COMPARE, AppCommand.COPY_SETTING_PATH, AppCommand.DECODE),
                 items(AppCommand.FORMAT, AppCommand.MINIFY),
                 items(
                         AppCommand.COMMENT_LINES,

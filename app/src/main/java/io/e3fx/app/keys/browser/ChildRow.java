@@ -7,9 +7,11 @@ import io.e3fx.app.keys.tree.KeyTreeViewModel;
 import io.e3fx.app.keys.tree.TreeEntry;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.Texts;
+import io.e3fx.app.ui.UnixTime;
 import io.e3fx.icons.Icon;
 import io.e3fx.text.Sizes;
 import java.time.InstantSource;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import javafx.css.PseudoClass;
@@ -17,6 +19,8 @@ import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.input.MouseEvent;
 import org.jspecify.annotations.Nullable;
 
 /** One row of a directory's table: name, value preview or fields, size, TTL and mod revision. */
@@ -44,6 +48,20 @@ final class ChildRow extends ColumnsLine {
         this.clock = clock;
         mark = new ChangeMark(texts);
         setAccessibleRole(AccessibleRole.LIST_ITEM);
+        addEventFilter(MouseEvent.MOUSE_ENTERED_TARGET, entered -> {
+            if (entered.getTarget() instanceof Label cell && (cell.equals(value()) || fields().contains(cell))) {
+                offerDate(cell);
+            }
+        });
+    }
+
+    /** The tooltip follows the cell, whose text changes under a resting pointer when the table scrolls. */
+    private void offerDate(Label cell) {
+        cell.tooltipProperty()
+                .bind(cell.textProperty()
+                        .map(text -> UnixTime.parse(text)
+                                .map(time -> new Tooltip(time.describe(texts, ZoneId.systemDefault())))
+                                .orElse(null)));
     }
 
     void show(

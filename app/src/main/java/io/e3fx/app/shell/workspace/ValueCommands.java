@@ -36,6 +36,7 @@ final class ValueCommands {
                 .on(AppCommand.FIND_NEXT, finderAction(editor, Finder::next))
                 .on(AppCommand.FIND_PREVIOUS, finderAction(editor, Finder::previous))
                 .on(AppCommand.GO_TO_LINE, valueAction(editor, ValuePane::goToLine))
+                .on(AppCommand.DECODE, valueAction(editor, ValuePane::decode))
                 .on(AppCommand.FORMAT, valueAction(editor, ValuePane::prettyPrint))
                 .on(AppCommand.MINIFY, valueAction(editor, ValuePane::minify))
                 .toggle(
@@ -48,7 +49,8 @@ final class ValueCommands {
                 List.of(AppCommand.FIND, AppCommand.REPLACE, AppCommand.FIND_NEXT, AppCommand.FIND_PREVIOUS)) {
             table.enableWhen(command, isShown.and(table.enabledProperty(AppCommand.COPY_VALUE)));
         }
-        for (AppCommand command : List.of(AppCommand.GO_TO_LINE, AppCommand.FORMAT, AppCommand.MINIFY)) {
+        for (AppCommand command :
+                List.of(AppCommand.GO_TO_LINE, AppCommand.DECODE, AppCommand.FORMAT, AppCommand.MINIFY)) {
             table.enableWhen(command, isShown.and(editor.showsValue()));
         }
         TEXT_ACTIONS.forEach((command, action) -> {

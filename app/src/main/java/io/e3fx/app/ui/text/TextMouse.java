@@ -3,6 +3,8 @@ package io.e3fx.app.ui.text;
 import io.e3fx.app.ui.DragSelection;
 import io.e3fx.app.ui.Nodes;
 import io.e3fx.app.ui.TextAction;
+import java.util.List;
+import java.util.function.Supplier;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuItem;
@@ -29,6 +31,8 @@ final class TextMouse {
     /** False after a press on a fold, so that a slip of the pointer selects nothing. */
     private boolean isSelecting;
 
+    private Supplier<List<MenuItem>> moreItems = List::of;
+
     TextMouse(TextView view, TextBuffer buffer, TextNames names) {
         this.view = view;
         this.buffer = buffer;
@@ -36,6 +40,10 @@ final class TextMouse {
         view.addEventHandler(MouseEvent.MOUSE_PRESSED, this::pressed);
         DragSelection.install(view, this::dragged);
         view.addEventHandler(ContextMenuEvent.CONTEXT_MENU_REQUESTED, this::menu);
+    }
+
+    void setMenuItems(Supplier<List<MenuItem>> items) {
+        moreItems = items;
     }
 
     private void pressed(MouseEvent press) {
@@ -99,30 +107,31 @@ final class TextMouse {
     }
 
     private void menu(ContextMenuEvent request) {
-        new ContextMenu(
-                        item("text.undo", TextAction.UNDO),
-                        item("text.redo", TextAction.REDO),
-                        new SeparatorMenuItem(),
-                        item("text.cut", TextAction.CUT),
-                        item("text.copy", TextAction.COPY),
-                        item("text.paste", TextAction.PASTE),
-                        new SeparatorMenuItem(),
-                        item("text.selectAll", TextAction.SELECT_ALL),
-                        new SeparatorMenuItem(),
-                        submenu(
-                                "menu.lines",
-                                item("menu.commentLines", TextAction.COMMENT_LINES),
-                                item("menu.duplicateLines", TextAction.DUPLICATE_LINES),
-                                item("menu.deleteLines", TextAction.DELETE_LINES),
-                                item("menu.moveLinesUp", TextAction.MOVE_LINES_UP),
-                                item("menu.moveLinesDown", TextAction.MOVE_LINES_DOWN)),
-                        submenu(
-                                "menu.folding",
-                                item("menu.fold", TextAction.FOLD),
-                                item("menu.unfold", TextAction.UNFOLD),
-                                item("menu.foldAll", TextAction.FOLD_ALL),
-                                item("menu.unfoldAll", TextAction.UNFOLD_ALL)))
-                .show(view.getScene().getWindow(), request.getScreenX(), request.getScreenY());
+        ContextMenu menu = new ContextMenu(
+                item("text.undo", TextAction.UNDO),
+                item("text.redo", TextAction.REDO),
+                new SeparatorMenuItem(),
+                item("text.cut", TextAction.CUT),
+                item("text.copy", TextAction.COPY),
+                item("text.paste", TextAction.PASTE),
+                new SeparatorMenuItem(),
+                item("text.selectAll", TextAction.SELECT_ALL),
+                new SeparatorMenuItem(),
+                submenu(
+                        "menu.lines",
+                        item("menu.commentLines", TextAction.COMMENT_LINES),
+                        item("menu.duplicateLines", TextAction.DUPLICATE_LINES),
+                        item("menu.deleteLines", TextAction.DELETE_LINES),
+                        item("menu.moveLinesUp", TextAction.MOVE_LINES_UP),
+                        item("menu.moveLinesDown", TextAction.MOVE_LINES_DOWN)),
+                submenu(
+                        "menu.folding",
+                        item("menu.fold", TextAction.FOLD),
+                        item("menu.unfold", TextAction.UNFOLD),
+                        item("menu.foldAll", TextAction.FOLD_ALL),
+                        item("menu.unfoldAll", TextAction.UNFOLD_ALL)));
+        menu.getItems().addAll(moreItems.get());
+        menu.show(view.getScene().getWindow(), request.getScreenX(), request.getScreenY());
         request.consume();
     }
 

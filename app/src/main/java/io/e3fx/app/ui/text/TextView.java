@@ -4,12 +4,14 @@ import io.e3fx.app.ui.TextInput;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.event.Event;
 import javafx.geometry.Bounds;
 import javafx.geometry.Orientation;
 import javafx.geometry.Point2D;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollBar;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.Pane;
@@ -38,6 +40,7 @@ public final class TextView extends Region {
     private final BooleanProperty editable = new SimpleBooleanProperty(this, "editable", false);
     private final TextAccess access;
     private final TextKeyBindings keys;
+    private final TextMouse mouse;
     private final Subscription subscription;
     private Rows rows = Rows.of("", Rows.MAX_COLUMNS);
     private FontMetrics metrics = new FontMetrics(8, 16, 20);
@@ -81,7 +84,7 @@ public final class TextView extends Region {
         horizontal.valueProperty().subscribe((_, _) -> requestLayout());
         addEventHandler(ScrollEvent.SCROLL, this::wheel);
         keys = new TextKeyBindings(this, buffer);
-        new TextMouse(this, buffer, names);
+        mouse = new TextMouse(this, buffer, names);
     }
 
     /** Whether lines wrap at the edge of the view. */
@@ -115,6 +118,11 @@ public final class TextView extends Region {
             onTyping.ifPresent(Runnable::run);
         }
         return isEditable();
+    }
+
+    /** Sets what supplies further items each time that the context menu opens. */
+    public void setMenuItems(Supplier<List<MenuItem>> items) {
+        mouse.setMenuItems(items);
     }
 
     public TextKeyBindings keys() {
@@ -249,7 +257,8 @@ public final class TextView extends Region {
                 : page.row(row).offset(x);
     }
 
-    Point2D caretOnScreen() {
+    /** The screen position of the bottom of the cursor. */
+    public Point2D caretOnScreen() {
         layout();
         return page.caretOnScreen();
     }

@@ -52,6 +52,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     private final List<ButtonBase> toolbarButtons = new ArrayList<>();
     private final ObservableValue<LineEndings> lineEndings;
     private final Finder finder;
+    private final Decoder decoder;
     private final CursorPlace cursor;
     private final Lazy<GoToLineBar> goToBar;
     private final ProblemBar problems;
@@ -88,6 +89,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         view.keys().setTextLoader(model::finishLoading);
         cursor = new CursorPlace(
                 model.buffer(), () -> model.stateProperty().get().value().name(), context.background());
+        decoder = new Decoder(view, model.buffer(), cursor::outlined, context);
         goToBar = new Lazy<>(() -> {
             GoToLineBar bar = new GoToLineBar(view, cursor::outlined, context, this::returnToCursor);
             bars.getChildren().add(bar);
@@ -120,6 +122,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         subscriptions.add(size::close);
         subscriptions.add(problems::close);
         subscriptions.add(finder::close);
+        subscriptions.add(decoder::close);
         subscriptions.add(model.stateProperty().subscribe(now -> {
             view.editableProperty().set(now.isEditable());
             finder.setEditable(now.isEditable());
@@ -343,6 +346,12 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
 
     public Finder finder() {
         return finder;
+    }
+
+    /** Shows the Unix time at the cursor as a date, or the JSON in its string formatted. */
+    public void decode() {
+        model.finishLoading();
+        decoder.showAtCursor();
     }
 
     public void goToLine() {

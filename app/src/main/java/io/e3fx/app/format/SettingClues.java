@@ -1,5 +1,6 @@
 package io.e3fx.app.format;
 
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -11,11 +12,9 @@ final class SettingClues {
     /** The start of a name or a value, as far as every syntax spells it alike. */
     private static final Pattern CLUE = Pattern.compile("[\\p{L}\\p{N}_.-]*+");
 
-    /** An escape that can stand for a letter, or join two lines into a word. */
-    private static final Pattern SPELLING_ESCAPE = Pattern.compile("\\\\[uUx\\r\\n]");
-
     private final List<String> nameClues;
     private final String valueClue;
+    private final String allCharacters;
 
     /** The value is empty if any will do. */
     SettingClues(List<String> names, String value) {
@@ -28,6 +27,7 @@ final class SettingClues {
                 && !names.getLast().isEmpty()
                 && clue(names.getLast()).equalsIgnoreCase(names.getLast());
         valueClue = knowsLastName ? clue(value) : "";
+        allCharacters = String.join(".", nameClues) + "." + valueClue;
     }
 
     private static String clue(String text) {
@@ -37,7 +37,7 @@ final class SettingClues {
 
     /** Whether the text has the names in their order and then the value, or has escapes that could spell them. */
     boolean areIn(String original) {
-        if (original.indexOf('\\') >= 0 && SPELLING_ESCAPE.matcher(original).find()) {
+        if (maySpellWithEscapes(original)) {
             return true;
         }
         String text = original.toLowerCase(Locale.ROOT);
@@ -54,6 +54,26 @@ final class SettingClues {
             }
         }
         return valueClue.isEmpty() || mayHaveValue(text, at);
+    }
+
+    /** Whether an escape may stand for a character of a clue, or join two lines into one. */
+    private boolean maySpellWithEscapes(String text) {
+        for (int at = text.indexOf('\\'); at >= 0 && at + 1 < text.length(); at = text.indexOf('\\', at + 1)) {
+            char kind = text.charAt(at + 1);
+            if ("Ux\r\n".indexOf(kind) >= 0 || (kind == 'u' && isClueCharacter(text, at + 2))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isClueCharacter(String text, int digits) {
+        try {
+            return allCharacters.indexOf(Character.toLowerCase(HexFormat.fromHexDigits(text, digits, digits + 4))) >= 0;
+        } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
+            // It is no escape, as in a Windows path.
+            return false;
+        }
     }
 
     private static boolean mayBeBelow(String text, String parent, String child) {

@@ -44,7 +44,7 @@ record AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix, NavigableSet<
             throws EtcdException, InterruptedException {
         // Only a v3 directory can have a key of its own name.
         Walk.Mode mode = access.revisions().isPresent() ? Walk.Mode.SUBTREE : Walk.Mode.BELOW;
-        Pages pages = new Pages(listing);
+        Pages pages = new Pages(directory, listing);
         listing.begin();
         try {
             Scan.Coverage coverage = access.walk(new Walk(List.of(directory), mode, false), pages);
@@ -186,19 +186,22 @@ record AllLevels(TreePath directory, Optional<Bytes> hiddenPrefix, NavigableSet<
 
     /** Passes on a page only when it has ended, because another member may send it again. */
     private static final class Pages implements TreeSink {
+        private final TreePath directory;
         private final Listing listing;
         private final List<KeyNode> page = new ArrayList<>();
 
         /** v3 has no member that lags behind the watch, and reports none. */
         private long oldestIndex;
 
-        Pages(Listing listing) {
+        Pages(TreePath directory, Listing listing) {
+            this.directory = directory;
             this.listing = listing;
         }
 
         @Override
         public void entry(KeyRow row) {
-            page.add(row);
+            // A start directory is shown even if it has only the key of its name.
+            page.add(row.path().equals(directory) ? row.withPath(directory.asOwnKey()) : row);
         }
 
         @Override

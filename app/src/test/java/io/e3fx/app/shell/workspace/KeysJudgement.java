@@ -41,9 +41,10 @@ record KeysJudgement(ModelTab tab, StoredKeys stored, KeysSetup setup) {
     Optional<String> openRowFault() {
         Optional<TreeEntry> row =
                 tab.keys.shownProperty().get().flatMap(tab.keys.treeProperty().get()::entry);
-        return row.filter(key -> !key.isDirectory() && !keyRow(key).equals(stored.keyRow(name(key.key()))))
+        return row.filter(key -> !key.isDirectory())
+                .filter(key -> !stored.keyRow(name(key.key())).matches(".* @" + key.modRevision() + "( TTL)?"))
                 .filter(_ -> tab.isNarrowed() && !tab.cluster.source().isPast())
-                .map(key -> "open row: " + keyRow(key) + ", but the keys are " + stored.versions());
+                .map(key -> "open row: " + key + ", but the keys are " + stored.versions());
     }
 
     private String keyRow(TreeEntry listed) {

@@ -61,7 +61,11 @@ final class KeysModel implements AutoCloseable {
 
     /** Runs one seed. If it fails, so does this method, with the fewest of its steps that still fail. */
     static void verify(KeysSetup setup, long seed, Supplier<KeysSubject> subjects, Path folder) {
-        List<KeysStep> steps = KeysStep.random(setup, seed, STEPS);
+        verify(setup, "seed " + seed, KeysStep.random(setup, seed, STEPS), subjects, folder);
+    }
+
+    static void verify(KeysSetup setup, String name, List<KeysStep> all, Supplier<KeysSubject> subjects, Path folder) {
+        List<KeysStep> steps = all;
         Optional<String> fault = run(setup, steps, subjects, folder);
         if (fault.isEmpty()) {
             return;
@@ -75,10 +79,10 @@ final class KeysModel implements AutoCloseable {
                 fault = again;
             }
         }
-        throw new AssertionError("%s, seed %d: %s\n%s"
+        throw new AssertionError("%s, %s: %s\n%s"
                 .formatted(
                         setup,
-                        seed,
+                        name,
                         fault.orElseThrow(),
                         steps.stream().map(step -> "    " + step).collect(Collectors.joining("\n"))));
     }
@@ -115,9 +119,7 @@ final class KeysModel implements AutoCloseable {
                 return check();
             }
             case CHECK_OPEN_ROW -> {
-                subject.release();
-                pass(QUIET);
-                return new KeysJudgement(tab, stored(), setup).openRowFault();
+                return checkOpenRow();
             }
             case WAIT -> pass(Duration.ofMillis(10 + step.number() * 5L));
             case HOLD_RESPONSE -> subject.holdResponse(step.number());
@@ -263,8 +265,8 @@ final class KeysModel implements AutoCloseable {
                 }
             }
             case COLLAPSE -> keys.close(line.key());
-            case GO_TO -> keys.reveal(setup.path(setup.top() + step.key()));
-            case OPEN -> keys.reveal(tab.cluster.rowOf(setup.path(step.key()).key()));
+            case GO_TO -> keys.reveal(setup.inTop(step.key()));
+            case OPEN -> keys.reveal(tab.cluster.rowOf(setup.inTop(step.key()).key()));
             case SWITCH_TAB -> switchTab(step.number());
             case SEARCH_NAMES -> tab.search.search(step.number() % 2 == 0 ? "a" : "b", false);
             case SEARCH_PATH -> tab.search.search(setup.top() + step.key(), false);
@@ -301,6 +303,17 @@ final class KeysModel implements AutoCloseable {
             KeyAccess past = tab.cluster.session().pastRevisions().orElseThrow().keysAt(revision);
             tab.cluster.readFrom(new KeySource.Past(revision, past));
         }
+    }
+
+    /** Looks often, because the next poll would repair the row. */
+    private Optional<String> checkOpenRow() {
+        subject.release();
+        Optional<String> fault = Optional.empty();
+        for (int i = 0; i < 8 && fault.isEmpty(); i++) {
+            pass(QUIET.dividedBy(2));
+            fault = new KeysJudgement(tab, stored(), setup).openRowFault();
+        }
+        return fault;
     }
 
     private Optional<String> check() {

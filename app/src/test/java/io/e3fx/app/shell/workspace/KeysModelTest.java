@@ -3,7 +3,9 @@ package io.e3fx.app.shell.workspace;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +23,18 @@ class KeysModelTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V3_CROWDED")
     void tabEqualsClusterOnceWritesHaveStopped(KeysSetup setup) {
         verify(setup, Long.getLong("e3fx.keys.seed", 1), Long.getLong("e3fx.keys.seeds", 3));
+    }
+
+    /** Each rule of the live reads has a story that fails without it, whatever the random steps become. */
+    @ParameterizedTest
+    @EnumSource
+    void tabEqualsClusterAfterEachStory(KeysStory story) {
+        KeysSetup setup =
+                Stream.of(KeysSetup.values()).filter(story::suits).findFirst().orElseThrow();
+        for (int variant : List.of(0, 1, 2)) {
+            List<KeysStep> steps = story.steps(setup, "/a", options -> variant % options);
+            KeysModel.verify(setup, story + " " + variant, steps, () -> new KitKeysSubject(setup), folder);
+        }
     }
 
     @Tag("long")

@@ -68,4 +68,9 @@ enum KeysSetup {
     TreePath path(String key) {
         return TreePath.of(Bytes.of(key), separator().charAt(0));
     }
+
+    /** Moves a key into the start directory, if it is not there. The watch covers nothing else. */
+    TreePath inTop(String key) {
+        return path((key + separator()).startsWith(top() + separator()) ? key : top() + key);
+    }
 }

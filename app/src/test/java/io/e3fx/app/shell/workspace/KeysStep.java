@@ -105,7 +105,7 @@ record KeysStep(Kind kind, String key, String otherKey, String value, int number
             steps.add(new KeysStep(kind, name(setup, random), name(setup, random), value, random.nextInt(60)));
         }
         String key = setup.top() + name(setup, random);
-        steps.addAll(3 + random.nextInt(count - 3), KeysStory.of(setup, seed).steps(setup, key, random));
+        steps.addAll(3 + random.nextInt(count - 3), KeysStory.of(setup, seed).steps(setup, key, random::nextInt));
         return steps;
     }
 

@@ -55,8 +55,8 @@ record ModelWrites(ModelTab tab, WritesJudge judge, KeysSetup setup) implements 
                     judge.discarded(editing.draft().text());
                     editor().revert();
                 });
-            case NEW_KEY -> create(setup.path(setup.top() + step.key()), text);
-            case RENAME -> shownKey().ifPresent(key -> rename(key, setup.path(setup.top() + step.otherKey())));
+            case NEW_KEY -> create(setup.inTop(step.key()), text);
+            case RENAME -> shownKey().ifPresent(key -> rename(key, setup.inTop(step.otherKey())));
             case DELETE_SHOWN -> shownKey().ifPresent(this::delete);
             case UNDO -> {
                 judge.permitUndo();

@@ -15,6 +15,8 @@ import javafx.scene.layout.Priority;
 public final class ShrinkingRow extends HBox {
 
     private List<Node> optional = List.of();
+    private List<Node> yielding = List.of();
+    private double reservedWidth;
 
     public ShrinkingRow(String styleClass, Node... parts) {
         super(parts);
@@ -33,11 +35,25 @@ public final class ShrinkingRow extends HBox {
         }
     }
 
+    /** Omits these parts first, in this order, while less than {@code width} is free. No other part yields for that. */
+    public void reserve(double width, List<Node> parts) {
+        if (width != reservedWidth || !parts.equals(yielding)) {
+            reservedWidth = width;
+            yielding = List.copyOf(parts);
+            requestLayout();
+        }
+    }
+
     @Override
     protected void layoutChildren() {
         List<Node> parts = getManagedChildren();
         double width = getWidth() - snappedLeftInset() - snappedRightInset();
         List<Node> kept = new ArrayList<>(parts);
+        for (Node part : yielding) {
+            if (widthOf(kept) + reservedWidth > width) {
+                kept.remove(part);
+            }
+        }
         for (Node part : optional) {
             if (widthOf(kept) > width) {
                 kept.remove(part);

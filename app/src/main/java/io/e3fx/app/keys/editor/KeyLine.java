@@ -37,6 +37,9 @@ import javafx.scene.layout.BorderPane;
  */
 public final class KeyLine extends BorderPane implements AutoCloseable {
 
+    /** Enough for a line number and a path of four names. */
+    private static final double PATH_WIDTH = 280;
+
     private final EditorViewModel model;
     private final ValuePane value;
     private final BooleanExpression showsValue;
@@ -122,6 +125,9 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
         });
         Nodes.show(this, false);
         subscriptions.add(loading::stop);
+        subscriptions.watch(
+                value.needsPathRoom(),
+                needsRoom -> row.reserve(PATH_WIDTH, needsRoom ? List.of(created, modified) : List.of()));
         subscriptions.onChange(
                 this::update,
                 model.stateProperty(),

@@ -74,7 +74,7 @@ final class PlaceLabel extends Region {
             place.setVisible(shown.isPresent() && getWidth() >= MIN_WIDTH);
             double width = Math.min(getWidth(), snapSizeX(place.prefWidth(-1)));
             double height = snapSizeY(place.prefHeight(-1));
-            place.resizeRelocate(0, snapPositionY((getHeight() - height) / 2), width, height);
+            place.resizeRelocate(0, Math.floor((getHeight() - height) / 2), width, height);
         });
     }
 }

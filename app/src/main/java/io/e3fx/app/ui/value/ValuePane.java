@@ -1,5 +1,6 @@
 package io.e3fx.app.ui.value;
 
+import javafx.beans.property.SimpleBooleanProperty;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.EncodedText;
@@ -54,6 +55,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     private final Finder finder;
     private final Decoder decoder;
     private final CursorPlace cursor;
+    private final BooleanProperty needsPathRoom = new SimpleBooleanProperty();
     private final Lazy<GoToLineBar> goToBar;
     private final ProblemBar problems;
     private final Subscriptions subscriptions = new Subscriptions();
@@ -136,6 +138,11 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         ObservableValue<Boolean> hasCursor = hasCursor();
         subscriptions.add(cursor::close);
         subscriptions.watch(hasCursor, cursor::setFollowing);
+        subscriptions.watch(cursor.placeProperty(), place -> {
+            if (place.line() > 1 && place.path().isPresent()) {
+                needsPathRoom.set(true);
+            }
+        });
         subscriptions.onChange(
                 () -> label.show(Optional.of(cursor.placeProperty().get()).filter(_ -> hasCursor.getValue())),
                 hasCursor,
@@ -282,6 +289,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         if (!key.equals(model.key())) {
             view.cancelComposition();
             view.keys().setInUse(false);
+            needsPathRoom.set(false);
         }
         model.show(key, value, modRevision);
     }
@@ -342,6 +350,14 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         return hasCursor()
                 .flatMap(isShown -> isShown ? cursor.placeProperty() : null)
                 .map(place -> place.path().orElse(null));
+    }
+
+    /**
+     * Whether the cursor has been moved to a setting of this key. It stays true without the focus, or a button would move
+     * away while it is clicked.
+     */
+    public ObservableValue<Boolean> needsPathRoom() {
+        return needsPathRoom;
     }
 
     public Finder finder() {

@@ -49,7 +49,7 @@ class SystemRulesIT {
 
     private static final String DEFAULT_TESTS =
             "SystemHabitsTest,EverydayTasksTest,KeyboardWindowTest,SafeDefaultsWindowTest,"
-                    + "ConflictWindowTest,TwoAtOnceTasksTest,HandInputTest";
+                    + "ConflictWindowTest,TwoAtOnceTasksTest,LongConfigurationTasksTest,HandInputTest";
     private static final int MAX_MINUTES = System.getProperty(PROPERTY) == null ? 15 : 180;
     private static final int MAX_STACK_FRAMES = 12;
 

@@ -1,6 +1,5 @@
 package io.e3fx.app.ui.value;
 
-import javafx.beans.property.SimpleBooleanProperty;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.EncodedText;
@@ -30,6 +29,7 @@ import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Side;
 import javafx.scene.Node;

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.Node;
+import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyEvent;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -85,6 +86,9 @@ class KeyBindingsModelTest extends EditorWindow {
             assertThat(text().replace(lineEnd, "\n"))
                     .as("%s %s in %s", next.key().getCode(), next.key().getCharacter(), before)
                     .matches(next.expected());
+            String toCursor = text().substring(0, number(AccessibleAttribute.CARET_OFFSET));
+            assertThat(((Labeled) view.getScene().lookup("#value-place")).getText())
+                    .matches("Line %d( .*)?".formatted(toCursor.split("\n", -1).length));
             if (text().contains("\n") && lineEnd.length() == 2) {
                 assertThat(text().replace(lineEnd, "")).doesNotContain("\r", "\n");
             } else if (!text().contains("\n")) {

@@ -16,6 +16,7 @@ import io.e3fx.icons.Icon;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.beans.binding.BooleanExpression;
 import javafx.event.ActionEvent;
 import javafx.event.Event;
@@ -37,8 +38,8 @@ import javafx.scene.layout.BorderPane;
  */
 public final class KeyLine extends BorderPane implements AutoCloseable {
 
-    /** Enough for a line number and a path of four names. */
-    private static final double PATH_WIDTH = 280;
+    /** Enough for a line number and most of a path. */
+    private static final double PATH_WIDTH = 200;
 
     private final EditorViewModel model;
     private final ValuePane value;
@@ -125,15 +126,13 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
         });
         Nodes.show(this, false);
         subscriptions.add(loading::stop);
-        subscriptions.watch(
-                value.needsPathRoom(),
-                needsRoom -> row.reserve(PATH_WIDTH, needsRoom ? List.of(created, modified) : List.of()));
         subscriptions.onChange(
                 this::update,
                 model.stateProperty(),
                 model.unstoredDraftsProperty(),
                 showsValue,
                 value.provisionalProperty(),
+                value.needsPathRoom(),
                 value.lineEndingsProperty());
     }
 
@@ -228,7 +227,12 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
             revealTtlFailure();
         }
         showValueParts(isKey && showsValue.get());
-        row.setOptional(optionalParts(expires, showDraft(state)));
+        List<Node> optional = optionalParts(expires, showDraft(state));
+        row.setOptional(optional);
+        List<Node> revisions = Stream.<Node>of(created, modified, draft)
+                .filter(optional::contains)
+                .toList();
+        row.reserve(PATH_WIDTH, value.needsPathRoom().getValue() ? revisions : List.of());
     }
 
     private void showNode(KeyNode node) {

@@ -78,7 +78,7 @@ class DocumentedCommandsIT {
             List<Example> english = ManualPage.examples(Path.of("../README.md"));
             english.forEach(example -> play(terminal, example));
             // The Chinese README has more curl commands, which expect a cluster without v2 keys.
-            assertThat(terminal.type("./e3fx ctl rm /foo && ./e3fx ctl rm -r /foo2")
+            assertThat(terminal.type("ETCDCTL_API=2 ./e3fx ctl rm /foo && ETCDCTL_API=2 ./e3fx ctl rm -r /foo2")
                             .status())
                     .isZero();
             ManualPage.examples(Path.of("../docs/README.zh-Hans.md")).stream()

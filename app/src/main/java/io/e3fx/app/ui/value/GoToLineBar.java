@@ -36,7 +36,7 @@ final class GoToLineBar extends VBox {
     private final Runnable focusText;
     private final Deferred searching;
     private final TextField line = new TextField();
-    private final Label range = Nodes.label("", "remark");
+    private final Label range = Nodes.paragraph("", "remark");
     private final ListView<String> paths = new ListView<>();
     private List<Match> matches = List.of();
     private OutlinedText searched;

@@ -142,7 +142,7 @@ public final class SearchTool {
                         BOOKMARK,
                         bookmarks.isMarked(keys.selectedProperty()),
                         () -> keys.selectedProperty().get().ifPresent(this::mark))
-                .offer(() -> bookmarks.pathsProperty().get().stream()
+                .offer(() -> listedBookmarks().stream()
                         .map(key -> new PaletteAction(page.text("search.bookmarks"), key.toString(), () -> reveal(key)))
                         .toList());
     }
@@ -232,8 +232,15 @@ public final class SearchTool {
         return keys.selectedProperty().get().or(keys.shownProperty()::get).filter(path -> !path.isRoot());
     }
 
+    /** Other tabs of the cluster share the bookmarks, but this one does not watch keys outside its start directory. */
+    private List<TreePath> listedBookmarks() {
+        return bookmarks.pathsProperty().get().stream()
+                .filter(path -> path.isAtOrBelow(keys.top()))
+                .toList();
+    }
+
     private void showBookmarks() {
-        model.showBookmarks(bookmarks.pathsProperty().get().stream()
+        model.showBookmarks(listedBookmarks().stream()
                 .map(key -> Hit.named(key, keys.isDirectory(key), 0))
                 .toList());
     }
@@ -241,7 +248,7 @@ public final class SearchTool {
     private void goTo() {
         awaited.set(Awaited.NOTHING);
         form.prompt(viewTop());
-        if (form.input().isEmpty() && !bookmarks.pathsProperty().get().isEmpty()) {
+        if (form.input().isEmpty() && !listedBookmarks().isEmpty()) {
             showBookmarks();
         }
     }

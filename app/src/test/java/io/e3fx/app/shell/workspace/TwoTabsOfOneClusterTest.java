@@ -3,13 +3,16 @@ package io.e3fx.app.shell.workspace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.e3fx.app.EditorWindow;
+import io.e3fx.app.keys.search.Hit;
 import io.e3fx.app.keys.search.SearchTool;
+import io.e3fx.app.page.AppCommand;
 import io.e3fx.app.ui.FxExtension;
 import io.e3fx.client.ApiVersion;
 import io.e3fx.client.tree.TreePath;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.function.Function;
+import javafx.scene.control.ListView;
 import javafx.scene.control.TabPane;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,6 +70,19 @@ class TwoTabsOfOneClusterTest extends EditorWindow {
     }
 
     @Test
+    void tabListsOnlyTheBookmarksInItsDirectory() {
+        for (String tab : TABS) {
+            select(tab);
+            read(model -> model.bookmarks().toggle(key(tab)));
+        }
+
+        run(AppCommand.GO_TO);
+
+        driver.expect("a bookmark", () -> !listedKeys().isEmpty());
+        assertThat(listedKeys()).containsExactly(key("billing"));
+    }
+
+    @Test
     void bothKeepTheirOpenKeysAndDirectories() throws Throwable {
         for (String tab : TABS) {
             select(tab);
@@ -92,6 +108,11 @@ class TwoTabsOfOneClusterTest extends EditorWindow {
 
     private List<TreePath> bookmarks() {
         return read(model -> model.bookmarks().pathsProperty().get());
+    }
+
+    private List<TreePath> listedKeys() {
+        return FxExtension.onFx(() -> ((ListView<?>) node("#search-results"))
+                .getItems().stream().map(hit -> ((Hit) hit).key()).toList());
     }
 
     private <T> T read(Function<ClusterViewModel, T> value) {

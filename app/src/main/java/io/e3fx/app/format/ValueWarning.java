@@ -10,6 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A warning to show before a value is written. Immutable. */
 public sealed interface ValueWarning {
@@ -68,6 +71,9 @@ public sealed interface ValueWarning {
      */
     record Repeated(String path) implements ValueWarning {
 
+        /** Spring divides a properties file into documents with this line, and a profile's document overrides the first. */
+        private static final Pattern DOCUMENT_BREAK = Pattern.compile("(?m)^[#!]---$");
+
         static Optional<Repeated> of(Syntax syntax, String before, String value) {
             List<String> repeats = repeats(syntax, value);
             if (repeats.isEmpty()) {
@@ -84,7 +90,11 @@ public sealed interface ValueWarning {
         }
 
         private static List<String> repeats(Syntax syntax, String text) {
-            return Outline.of(syntax, text).map(Outline::repeats).orElse(List.of()).stream()
+            Stream<String> documents =
+                    syntax == Syntax.PROPERTIES ? DOCUMENT_BREAK.splitAsStream(text) : Stream.of(text);
+            return documents
+                    .flatMap(document -> Outline.of(syntax, document).stream())
+                    .flatMap(outline -> outline.repeats().stream())
                     .map(repeat -> FieldPath.of(repeat.again()))
                     .toList();
         }
@@ -95,7 +105,7 @@ public sealed interface ValueWarning {
         }
     }
 
-    /** A text with blocks, such as nginx's configuration, had as many closing braces as opening ones, and no longer has. */
+    /** A text with blocks, such as nginx's configuration, had as many closing braces as opening ones outside comment lines, and no longer has. */
     record UnpairedBrace() implements ValueWarning {
 
         static Optional<UnpairedBrace> of(String before, String value) {
@@ -107,8 +117,11 @@ public sealed interface ValueWarning {
         }
 
         private static boolean isPaired(String text) {
-            return text.chars().filter(c -> c == '{').count()
-                    == text.chars().filter(c -> c == '}').count();
+            String code = text.lines()
+                    .filter(line -> !line.stripLeading().startsWith("#"))
+                    .collect(Collectors.joining());
+            return code.chars().filter(c -> c == '{').count()
+                    == code.chars().filter(c -> c == '}').count();
         }
     }
 

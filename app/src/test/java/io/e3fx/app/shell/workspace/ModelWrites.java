@@ -55,8 +55,8 @@ record ModelWrites(ModelTab tab, WritesJudge judge, KeysSetup setup) implements 
                     judge.discarded(editing.draft().text());
                     editor().revert();
                 });
-            case NEW_KEY -> create(setup.inTop(step.key()), text);
-            case RENAME -> shownKey().ifPresent(key -> rename(key, setup.inTop(step.otherKey())));
+            case NEW_KEY -> create(target(step.key()), text);
+            case RENAME -> shownKey().ifPresent(key -> rename(key, target(step.otherKey())));
             case DELETE_SHOWN -> shownKey().ifPresent(this::delete);
             case UNDO -> {
                 judge.permitUndo();
@@ -64,6 +64,11 @@ record ModelWrites(ModelTab tab, WritesJudge judge, KeysSetup setup) implements 
             }
             default -> throw new IllegalArgumentException(step.toString());
         }
+    }
+
+    /** A v2 connection cannot start at a key. */
+    private TreePath target(String key) {
+        return setup.isV2() && key.equals(setup.top()) ? setup.path(key + "/a") : setup.inTop(key);
     }
 
     private EditorViewModel editor() {

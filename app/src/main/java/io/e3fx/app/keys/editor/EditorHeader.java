@@ -24,6 +24,7 @@ import javafx.scene.layout.StackPane;
 final class EditorHeader extends HBox {
 
     private static final double NARROW = 600;
+    private static final double MIN_PATH_WIDTH = 160;
 
     private final EditorViewModel model;
     private final EditorActions actions;
@@ -42,7 +43,7 @@ final class EditorHeader extends HBox {
     /**
      * Creates an empty header.
      *
-     * @param notice takes the place of the path while it is visible, so that no button moves
+     * @param notice takes its room from the path, so that no button moves
      * @param begin starts editing
      * @param focusValue returns the focus to the value, so that typing continues there after a click on a button
      */
@@ -101,9 +102,11 @@ final class EditorHeader extends HBox {
         widthProperty().map(width -> width.doubleValue() < NARROW).subscribe(this::arrange);
         HBox path = Nodes.row(
                 "editor-path", breadcrumb, Nodes.iconButton(Icon.COPY, texts.get("editor.copyPath"), this::copyPath));
-        path.visibleProperty().bind(notice.visibleProperty().not());
-        StackPane lead = Nodes.grow(new StackPane(path, notice));
-        lead.setAlignment(Pos.CENTER_LEFT);
+        path.setMinWidth(0);
+        path.setPrefWidth(0);
+        path.visibleProperty()
+                .bind(notice.visibleProperty().not().or(path.widthProperty().greaterThan(MIN_PATH_WIDTH)));
+        HBox lead = Nodes.grow(Nodes.row("editor-lead", notice, Nodes.grow(path)));
         lead.setMinSize(0, 0);
         lead.setPrefSize(0, 0);
         List.of(this, compare, revert, save).forEach(part -> Nodes.show(part, false));

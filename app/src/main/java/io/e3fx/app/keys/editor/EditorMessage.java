@@ -31,6 +31,7 @@ final class EditorMessage extends VBox {
         setMinWidth(0);
         notice.setId("editor-notice");
         notice.setWrapText(true);
+        notice.managedProperty().bind(notice.visibleProperty());
         notice.textProperty().bind(title.textProperty());
         notice.accessibleTextProperty().bind(accessibleTextProperty().orElse(""));
         getChildren().addAll(title, change, sentence, choices);

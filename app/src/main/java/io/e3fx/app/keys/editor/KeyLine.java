@@ -38,9 +38,6 @@ import javafx.scene.layout.BorderPane;
  */
 public final class KeyLine extends BorderPane implements AutoCloseable {
 
-    /** Enough for a line number and most of a path. */
-    private static final double PATH_WIDTH = 200;
-
     private final EditorViewModel model;
     private final ValuePane value;
     private final BooleanExpression showsValue;
@@ -132,7 +129,7 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
                 model.unstoredDraftsProperty(),
                 showsValue,
                 value.provisionalProperty(),
-                value.needsPathRoom(),
+                value.pathRoom(),
                 value.lineEndingsProperty());
     }
 
@@ -232,7 +229,8 @@ public final class KeyLine extends BorderPane implements AutoCloseable {
         List<Node> revisions = Stream.<Node>of(created, modified, draft)
                 .filter(optional::contains)
                 .toList();
-        row.reserve(PATH_WIDTH, value.needsPathRoom().getValue() ? revisions : List.of());
+        double pathRoom = value.pathRoom().getValue().doubleValue();
+        row.reserve(pathRoom, pathRoom > 0 ? revisions : List.of());
     }
 
     private void showNode(KeyNode node) {

@@ -7,6 +7,7 @@ import io.e3fx.app.ui.Slot;
 import java.util.Set;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.scene.Node;
 
 /** Gives the editor the place of the tree, the key tabs, Details and the drawer, and takes it back. Confined to the FX thread. */
 final class MaximizedValue {
@@ -17,6 +18,7 @@ final class MaximizedValue {
     private final Slot slot;
     private final KeysSplit split;
     private final CenterPane center;
+    private final Node tabs;
     private final Drawer drawer;
     private final ReadOnlyBooleanWrapper isOn = new ReadOnlyBooleanWrapper();
     private boolean hadDrawer;
@@ -25,6 +27,7 @@ final class MaximizedValue {
         this.slot = slot;
         this.split = split;
         this.center = center;
+        tabs = center.getTop();
         this.drawer = drawer;
     }
 
@@ -73,7 +76,8 @@ final class MaximizedValue {
     }
 
     private void show(boolean isMaximized) {
-        Nodes.show(center.getTop(), !isMaximized);
+        // The tabs own their visibility.
+        center.setTop(isMaximized ? null : tabs);
         isOn.set(isMaximized);
     }
 }

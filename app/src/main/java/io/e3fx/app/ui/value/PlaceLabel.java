@@ -68,6 +68,15 @@ final class PlaceLabel extends Region {
         setNeedsLayout(true);
     }
 
+    /** The width that shows the place uncut. */
+    double wholeWidth() {
+        Button place = button.get();
+        if (place.getSkin() == null) {
+            place.applyCss();
+        }
+        return snapSizeX(place.prefWidth(-1));
+    }
+
     @Override
     protected void layoutChildren() {
         button.ifBuilt().ifPresent(place -> {

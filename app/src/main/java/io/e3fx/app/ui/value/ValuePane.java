@@ -27,9 +27,10 @@ import java.util.List;
 import java.util.Optional;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleDoubleProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Side;
 import javafx.scene.Node;
@@ -55,7 +56,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     private final Finder finder;
     private final Decoder decoder;
     private final CursorPlace cursor;
-    private final BooleanProperty needsPathRoom = new SimpleBooleanProperty();
+    private final DoubleProperty pathRoom = new SimpleDoubleProperty();
     private final Lazy<GoToLineBar> goToBar;
     private final ProblemBar problems;
     private final Subscriptions subscriptions = new Subscriptions();
@@ -138,15 +139,15 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         ObservableValue<Boolean> hasCursor = hasCursor();
         subscriptions.add(cursor::close);
         subscriptions.watch(hasCursor, cursor::setFollowing);
-        subscriptions.watch(cursor.placeProperty(), place -> {
-            if (place.line() > 1 && place.path().isPresent()) {
-                needsPathRoom.set(true);
-            }
-        });
-        subscriptions.onChange(
-                () -> label.show(Optional.of(cursor.placeProperty().get()).filter(_ -> hasCursor.getValue())),
-                hasCursor,
-                cursor.placeProperty());
+        subscriptions.onChange(() -> showPlace(label, hasCursor.getValue()), hasCursor, cursor.placeProperty());
+    }
+
+    private void showPlace(PlaceLabel label, boolean hasCursor) {
+        CursorPlace.Place place = cursor.placeProperty().get();
+        label.show(Optional.of(place).filter(_ -> hasCursor));
+        if (hasCursor && place.line() > 1 && place.path().isPresent()) {
+            pathRoom.set(Math.max(pathRoom.get(), label.wholeWidth()));
+        }
     }
 
     private Node toolbar(ValueContext context) {
@@ -289,7 +290,7 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
         if (!key.equals(model.key())) {
             view.cancelComposition();
             view.keys().setInUse(false);
-            needsPathRoom.set(false);
+            pathRoom.set(0);
         }
         model.show(key, value, modRevision);
     }
@@ -353,11 +354,11 @@ public final class ValuePane extends BorderPane implements AutoCloseable {
     }
 
     /**
-     * Whether the cursor has been moved to a setting of this key. It stays true without the focus, or a button would move
-     * away while it is clicked.
+     * The width of the longest place that the cursor has been moved to in this key, or 0. It does not shrink, also not
+     * without the focus, or a button would move away while it is clicked.
      */
-    public ObservableValue<Boolean> needsPathRoom() {
-        return needsPathRoom;
+    public ObservableValue<Number> pathRoom() {
+        return pathRoom;
     }
 
     public Finder finder() {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import javafx.geometry.Bounds;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Region;
 import org.junit.jupiter.api.Test;
 
 /** The line below the value, and the Details pane that it opens. */
@@ -45,6 +46,27 @@ class KeyLineWindowTest extends EditorWindow {
         Bounds value = FxExtension.onFx(node("#value")::getLayoutBounds);
         assertThat(value.getWidth()).isGreaterThanOrEqualTo(880);
         assertThat(value.getHeight()).isGreaterThanOrEqualTo(460);
+    }
+
+    @Test
+    void revisionsYieldOnlyTheRoomThatTheSettingsPathNeeds() {
+        driver.robot().interact(() -> wiring.window().window().setWidth(1600));
+        put("/k.yaml", "first: 1\na: 2\nlongestNameOfASettingThatNeedsTheRoomOfBothRevisionsInAnyFont: 3\n");
+        connect();
+        focusKey("/k.yaml");
+        driver.expect("the whole line", () -> driver.shows("Created at rev 2") && driver.showsPartly("Line 1"));
+        Region room = (Region) node("#value-place").getParent();
+        Region row = (Region) room.getParent();
+        driver.robot().interact(() -> row.setMaxWidth(row.getWidth() - room.getWidth() + 150));
+        driver.expect("little room", () -> room.getWidth() < 155);
+
+        driver.press(KeyCode.DOWN);
+        driver.expect("the short path", () -> driver.shows("Line 2 \u00b7 a"));
+        assertThat(driver.texts()).contains("Created at rev 2", "Modified at rev 2");
+
+        driver.press(KeyCode.DOWN);
+        driver.expect("the long path", () -> driver.showsPartly("Line 3 \u00b7 longest"));
+        assertThat(driver.texts()).doesNotContain("Created at rev 2", "Modified at rev 2");
     }
 
     @Test

@@ -44,6 +44,18 @@ class MaximizedValueTest extends EditorWindow {
     }
 
     @Test
+    void textStaysInPlaceWhenADraftBeginsAndIsSaved() {
+        run(AppCommand.MAXIMIZE_VALUE);
+        Bounds before = bounds("#value");
+
+        driver.type("b");
+        driver.expect("the draft", () -> driver.showsPartly("Draft of"));
+        assertThat(bounds("#value")).isEqualTo(before);
+        driver.click("#save");
+        assertThat(bounds("#value")).isEqualTo(before);
+    }
+
+    @Test
     void keepsTheMarkOfProductionAndTheNotices() {
         run(AppCommand.PRODUCTION);
         run(AppCommand.MAXIMIZE_VALUE);
@@ -51,6 +63,8 @@ class MaximizedValueTest extends EditorWindow {
         put("/app/config", "a: 2");
 
         driver.expect("the notice", () -> driver.isUsable("#editor-notice"));
+        assertThat(driver.isUsable(".editor-path")).isTrue();
+        assertThat(bounds(".editor-path").intersects(bounds("#editor-notice"))).isFalse();
         assertThat(driver.isUsable("#production-mark")).isTrue();
         assertThat(driver.isUsable("#save")).isTrue();
     }

@@ -60,6 +60,14 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
         });
     }
 
+    /** Returns the name in the bundles of what a key's text is checked as. Of the line formats, the extension selects one. */
+    public static String titleOf(Format format, String name) {
+        Optional<Syntax> checked = Syntax.ofName(name)
+                .filter(syntax -> format == Format.SETTINGS)
+                .filter(syntax -> syntax == Syntax.TOML || syntax == Syntax.PROPERTIES);
+        return "format." + checked.map(Syntax::name).orElse(format.name());
+    }
+
     /** Returns the format that the name implies. */
     public Optional<Format> ofExtension() {
         if (name.toLowerCase(Locale.ROOT).endsWith(".xml")) {
@@ -163,7 +171,7 @@ public record KeyFormat(Optional<Format> selected, String stored, String name) {
         if (!(check(format, text) instanceof FormatCheck.Invalid error) || hadError(format, text)) {
             return Optional.empty();
         }
-        return Optional.of(new ValueWarning.Broken(format, error));
+        return Optional.of(new ValueWarning.Broken(format, titleOf(format, name), error));
     }
 
     private boolean hadError(Format format, String text) {

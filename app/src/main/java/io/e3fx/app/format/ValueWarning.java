@@ -55,8 +55,12 @@ public sealed interface ValueWarning {
         }
     }
 
-    /** The new value is invalid in its key's format, whereas the old one, if there is one, was not. */
-    record Broken(Format format, FormatCheck.Invalid error) implements ValueWarning {
+    /**
+     * The new value is invalid in its key's format, whereas the old one, if there is one, was not.
+     *
+     * @param title see {@link KeyFormat#titleOf}
+     */
+    record Broken(Format format, String title, FormatCheck.Invalid error) implements ValueWarning {
 
         public static Optional<Broken> of(String before, String value) {
             KeyFormat key = new KeyFormat(Optional.empty(), before, "");
@@ -72,7 +76,7 @@ public sealed interface ValueWarning {
     record Repeated(String path) implements ValueWarning {
 
         /** Spring divides a properties file into documents with this line, and a profile's document overrides the first. */
-        private static final Pattern DOCUMENT_BREAK = Pattern.compile("(?m)^[#!]---$");
+        static final Pattern DOCUMENT_BREAK = Pattern.compile("(?m)^[#!]---$");
 
         static Optional<Repeated> of(Syntax syntax, String before, String value) {
             List<String> repeats = repeats(syntax, value);

@@ -15,7 +15,6 @@ import io.e3fx.app.ui.value.ValueContext;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.tree.KeyNode;
 import io.e3fx.client.tree.TreePath;
-import io.e3fx.keyspace.syntax.Format;
 import io.e3fx.keyspace.syntax.FormatCheck;
 import java.util.HashMap;
 import java.util.Map;
@@ -220,10 +219,10 @@ final class EditorBanner {
                         texts.get("banner.brace.title"),
                         texts.get("banner.brace.sentence"),
                         saveAnyway);
-            case ValueWarning.Broken(Format format, FormatCheck.Invalid error) ->
+            case ValueWarning.Broken(var _, String title, FormatCheck.Invalid error) ->
                 banner.display(
                         Banner.Tone.WARNING,
-                        texts.get("banner.broken.title", texts.get("format." + format)),
+                        texts.get("banner.broken.title", texts.get(title)),
                         texts.get("banner.broken.sentence", String.valueOf(error.line())),
                         saveAnyway);
         }

@@ -262,7 +262,7 @@ public final class PreviewValue extends VBox implements AutoCloseable {
                     EncodedText.toUtf8(edit.value(), charset));
             switch (warning.orElse(null)) {
                 case ValueWarning.Broken broken ->
-                    warnings.add(ui.text("broken", key, context.texts().get("format." + broken.format())));
+                    warnings.add(ui.text("broken", key, context.texts().get(broken.title())));
                 case ValueWarning.Repeated(String path) -> warnings.add(ui.text("repeated", key, path));
                 case ValueWarning.UnpairedBrace _ -> warnings.add(ui.text("brace", key));
                 case ValueWarning.BrokenMessage _ -> warnings.add(ui.text("protobuf", key));

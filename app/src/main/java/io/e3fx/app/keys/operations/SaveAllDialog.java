@@ -131,7 +131,7 @@ public final class SaveAllDialog extends RequestDialog {
             case ValueWarning.BrokenMessage _ -> ui.text("protobuf", key);
             case ValueWarning.Repeated(String path) -> ui.text("repeated", key, path);
             case ValueWarning.UnpairedBrace _ -> ui.text("brace", key);
-            case ValueWarning.Broken broken -> ui.text("broken", key, page.text("format." + broken.format()));
+            case ValueWarning.Broken broken -> ui.text("broken", key, page.text(broken.title()));
         };
     }
 

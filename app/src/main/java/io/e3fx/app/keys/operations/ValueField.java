@@ -133,8 +133,8 @@ final class ValueField extends VBox implements AutoCloseable {
             case ValueWarning.BrokenMessage _ -> texts.get("banner.protobuf.sentence");
             case ValueWarning.Repeated(String path) -> texts.get("banner.repeated.sentence", path);
             case ValueWarning.UnpairedBrace _ -> texts.get("banner.brace.sentence");
-            case ValueWarning.Broken(var format, var error) ->
-                texts.get("new.broken", texts.get("format." + format), String.valueOf(error.line()));
+            case ValueWarning.Broken(var _, String title, var error) ->
+                texts.get("new.broken", texts.get(title), String.valueOf(error.line()));
         };
     }
 

@@ -138,7 +138,7 @@ final class ReplacedValues {
         return switch (warning) {
             case ValueWarning.LostBytes _ -> ui.text("lostBytes");
             case ValueWarning.BrokenMessage _ -> ui.text("protobuf");
-            case ValueWarning.Broken broken -> describe(new Replacement.Doubt.Broken(broken.format()));
+            case ValueWarning.Broken broken -> ui.text("broken", ui.texts().get(broken.title()));
             case ValueWarning.Repeated(String path) -> ui.text("repeated", path);
             case ValueWarning.UnpairedBrace _ -> ui.text("brace");
         };

@@ -3,6 +3,7 @@ package io.e3fx.app.ui.value;
 import atlantafx.base.theme.Styles;
 import io.e3fx.app.format.ByteKind;
 import io.e3fx.app.format.EncodedText;
+import io.e3fx.app.format.KeyFormat;
 import io.e3fx.app.format.ValueWarning;
 import io.e3fx.app.ui.Banner.Tone;
 import io.e3fx.app.ui.Controls;
@@ -201,7 +202,7 @@ final class ProblemBar extends HBox implements AutoCloseable {
     }
 
     private String formatName(ValueState now) {
-        return texts.get("format." + now.format());
+        return texts.get(KeyFormat.titleOf(now.format(), now.value().name()));
     }
 
     /** No message hides the warning about replacement characters, which may be the cause of a syntax error. */

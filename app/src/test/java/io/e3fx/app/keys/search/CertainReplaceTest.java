@@ -120,6 +120,23 @@ class CertainReplaceTest extends EditorWindow {
     }
 
     @Test
+    void errorsNameTheFormatOfTheExtension() {
+        put("/app.toml", "port = 80\n");
+        connect();
+        replaceInResults("80", "http");
+        driver.expect("the doubt", () -> driver.showsPartly("no longer valid TOML"));
+        driver.click("Cancel");
+
+        focusKey("/app.toml");
+        driver.press(KeyCode.SHORTCUT, KeyCode.END);
+        driver.type("host = db");
+        run(AppCommand.SAVE);
+
+        driver.expect("the warning", () -> driver.shows("Not saved: invalid TOML"));
+        driver.expect("the error", () -> driver.showsPartly("Invalid TOML at line 2"));
+    }
+
+    @Test
     void saveAsksNothingAboutAddressesThatParseAsProtobuf() {
         String addresses = "192.109.82.120:2379,10.238.10.172:2379,192.35.158.21:2379";
         put("/endpoints", addresses);

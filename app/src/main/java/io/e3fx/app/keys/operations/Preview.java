@@ -1,5 +1,7 @@
 package io.e3fx.app.keys.operations;
 
+import io.e3fx.app.format.Outline;
+import io.e3fx.app.format.Syntax;
 import io.e3fx.app.format.ValueChange;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.kv.KeyEntry;
@@ -32,6 +34,13 @@ public record Preview(
 
     /** YAML and TOML take about a second for this much, and the preview waits for it. JSON is far faster. */
     private static final int MAX_COUNTED_BYTES = 4_000_000;
+
+    /**
+     * How many of the changed values differ only in order, comments or layout.
+     *
+     * @param isComplete whether all values were examined; JSON always is
+     */
+    record LayoutCount(int count, boolean isComplete) {}
 
     /** Which rows are selected at first. A doubtful row or one with a lease never is. */
     public enum Selection {
@@ -133,8 +142,8 @@ public record Preview(
         return differences.rows(kind).cardinality();
     }
 
-    /** Counts the changed values that differ only in order, comments or layout; 0 if that would take too long. Blocks. */
-    int countLayouts() throws InterruptedException {
+    /** Blocks. */
+    LayoutCount countLayouts() throws InterruptedException {
         BitSet changed = differences.rows(Kind.CHANGED);
         int count = 0;
         long slowBytes = 0;
@@ -145,15 +154,19 @@ public record Preview(
             }
             KeyDifference difference = differences.get(row);
             Bytes value = difference.current().flatMap(KeyEntry::value).orElse(Bytes.EMPTY);
-            slowBytes += value.indexOf('{', 0) == 0 ? 0 : value.size();
-            if (slowBytes > MAX_COUNTED_BYTES) {
-                return 0;
-            }
-            if (isOnlyLayout(difference)) {
+            boolean isQuick = isJson(value);
+            slowBytes += isQuick ? 0 : value.size();
+            if ((isQuick || slowBytes <= MAX_COUNTED_BYTES) && isOnlyLayout(difference)) {
                 count++;
             }
         }
-        return count;
+        return new LayoutCount(count, slowBytes <= MAX_COUNTED_BYTES);
+    }
+
+    /** Most JSON starts with a brace, which spares parsing it twice. */
+    private static boolean isJson(Bytes value) {
+        return value.indexOf('{', 0) == 0
+                || Outline.of(Syntax.JSON, value.text()).isPresent();
     }
 
     /** A key that expires does not count, because its lease or TTL may differ too. */

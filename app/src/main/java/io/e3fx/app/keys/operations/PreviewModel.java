@@ -23,20 +23,19 @@ final class PreviewModel implements AutoCloseable {
      * A preview as it was read.
      *
      * @param rows the row numbers in the order of the table, which ends with the identical keys
-     * @param layoutCount how many of the changed values differ only in order, comments or layout
      */
     record Found(
             Preview preview,
             List<Integer> rows,
             RowKeys keys,
-            int layoutCount,
+            Preview.LayoutCount layoutCount,
             Optional<Blocked> firstBlocker,
             RestoreHazards hazards) {
         /** Blocks. */
         static Found of(Preview preview, RestoreHazards.Check hazards) throws InterruptedException {
             Differences differences = preview.differences();
             int blocked = differences.rows(Kind.BLOCKED).nextSetBit(0);
-            int layoutCount = preview.countLayouts();
+            Preview.LayoutCount layoutCount = preview.countLayouts();
             return new Found(
                     preview,
                     LazyList.of(preview.rowsInOrder(), row -> row),

@@ -240,8 +240,12 @@ final class PreviewPane extends VBox implements AutoCloseable {
             counts.addAll(words.counts(preview));
         }
         // The edited values are not examined for differences in layout.
-        if (found.layoutCount() > 0 && model.edits().isEmpty()) {
-            counts.add(ui.text("count.layout", found.layoutCount()));
+        Preview.LayoutCount layouts = found.layoutCount();
+        if (layouts.count() > 0 && model.edits().isEmpty()) {
+            counts.add(
+                    layouts.isComplete()
+                            ? ui.text("count.layout", layouts.count())
+                            : ui.text("count.layoutAtLeast", layouts.count()));
         }
         BitSet skipped = preview.differences().rows(Kind.BLOCKED);
         found.firstBlocker()

@@ -61,6 +61,20 @@ class PreviewModelTest {
     }
 
     @Test
+    void countsTheLayoutsOfJsonAfterTooMuchOtherText() throws Exception {
+        Map<String, String> values = Map.of("/a.yaml", "a:%s 1", "/y", "{\"a\":%s1}", "/z", " [1,%s2]");
+        values.forEach((key, value) -> here.put(key, value.formatted("")));
+        values.forEach((key, value) -> there.put(key, value.formatted(" ")));
+        assertThat(compare(Scope.BOTH).layoutCount()).isEqualTo(new Preview.LayoutCount(3, true));
+
+        for (int i = 0; i < 5; i++) {
+            here.put("/large" + i, "x".repeat(1_000_000));
+            there.put("/large" + i, "y");
+        }
+        assertThat(compare(Scope.BOTH).layoutCount()).isEqualTo(new Preview.LayoutCount(3, false));
+    }
+
+    @Test
     void deletesKeysMissingFromSourceOnlyIfSelected() throws Exception {
         there.put("/new", "1");
         there.put("/same", "1");

@@ -68,11 +68,10 @@ public sealed interface ValueChange {
             if (old.length() + now.length() <= (place.isEmpty() ? maxChars : maxChars / 2)) {
                 return this;
             }
-            return new Part(
-                    place,
-                    Optional.of(Excerpts.changedWords(old, now)),
-                    Optional.of(Excerpts.changedWords(now, old)),
-                    rest);
+            String oldWords = Excerpts.changedWords(old, now);
+            String newWords = Excerpts.changedWords(now, old);
+            boolean losesOneValue = oldWords.equals("\u2026") || newWords.equals("\u2026");
+            return losesOneValue ? this : new Part(place, Optional.of(oldWords), Optional.of(newWords), rest);
         }
     }
 

@@ -31,6 +31,7 @@ final class ValueComparison {
     private final List<Part> bookkeeping = new ArrayList<>();
     private int count;
     private boolean isReordered;
+    private boolean hasChangedBlock;
 
     private ValueComparison() {}
 
@@ -74,13 +75,17 @@ final class ValueComparison {
 
     private record Roots(Setting before, Setting after) {}
 
-    /** Empty unless both texts have settings in one syntax. YAML must also have one document on both sides, or several. */
+    /**
+     * Empty unless both texts have settings in one syntax, and those tell the whole change. YAML must also have one document on
+     * both sides, or several.
+     */
     private static Optional<Roots> roots(Key key, String before, String after) {
         String name = key.bytes().text();
         return Outline.of(name, before)
                 .flatMap(old -> Outline.of(name, after).map(now -> new Roots(old.root(), now.root())))
                 .filter(both -> both.before.syntax() == both.after.syntax())
-                .filter(both -> both.before.properties().equals(both.after.properties()));
+                .filter(both -> both.before.properties().equals(both.after.properties()))
+                .filter(both -> Surroundings.areAlike(name, both.before, both.after));
     }
 
     static boolean haveSameSettings(Key key, String before, String after) {
@@ -101,6 +106,10 @@ final class ValueComparison {
         found.compare("", roots.get().before, roots.get().after);
         if (found.count == 0) {
             return found.isReordered ? SameData.ORDER_OR_COMMENTS : SameData.COMMENTS;
+        }
+        if (found.hasChangedBlock && !found.isReordered) {
+            // The lines of an embedded script or file say more than an excerpt of it as one string.
+            return ofLines(new DiffTexts(before, after).readable());
         }
         return found.fields(found.isReordered ? Optional.of(SameData.ORDER) : Optional.empty());
     }
@@ -137,6 +146,7 @@ final class ValueComparison {
         if (!before.isContainerLike(after)) {
             if (!before.hasDataOf(after) && !compareEmbedded(path, before, after)) {
                 addField(path, Optional.of(before), Optional.of(after));
+                hasChangedBlock |= isBlock(before) && isBlock(after);
             }
             return;
         }
@@ -167,6 +177,10 @@ final class ValueComparison {
             addField(
                     FieldPath.of(path, before, i), Optional.of(before.children().get(i)), Optional.empty());
         }
+    }
+
+    private static boolean isBlock(Setting setting) {
+        return !setting.isContainer() && !setting.isOneLine();
     }
 
     private static Optional<String> properties(Setting container) {

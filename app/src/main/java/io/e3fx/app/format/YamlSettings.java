@@ -142,6 +142,11 @@ final class YamlSettings {
         int bracket = offset(event.getStartMark());
         int end = offset(event.getEndMark());
         int to = end > bracket || ended.children.isEmpty() ? end : ended.children.getLast().to;
+        if (text.startsWith("{{", ended.from) && end > bracket) {
+            // A template's placeholder happens to parse as a mapping.
+            return Setting.scalar(source, Kind.UNTYPED, name(ended.from), ended.from, to, null)
+                    .withProperties(ended.properties);
+        }
         return Setting.container(source, ended.kind, name(ended.from), ended.from, to, ended.children)
                 .withProperties(ended.properties);
     }

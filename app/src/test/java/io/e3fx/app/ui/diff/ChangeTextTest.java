@@ -67,6 +67,23 @@ class ChangeTextTest {
         .env   | A="$B"                | A='$B'                 | A: "$B" → '$B'
         a.ini  | [s]¶a=1¶[t]¶b=2       | [s]¶[t]¶b=2¶a=1        | s.a: removed 1; t.a: added 1
         a.toml | [s]¶a=1¶b='x'         | s = {a=2, b="x"}       | s.a: 1 → 2
+        a      | bg: #f00¶fg: #000     | bg: #0f0¶fg: #000      | line 1: bg: #f00 → bg: #0f0
+        a      | s:¶  a: 1 # old       | s:¶  a: 1 # new        | Same settings; only comments or layout differ
+        a.yaml | a: 1 # old¶b: 2       | a: 1 # new¶b: 2        | Same settings; only comments or layout differ
+        a.yaml | on: a¶b: 1            | "on": a¶b: 1           | line 1: on: a → "on": a
+        a.yaml | c: a¶b: 1             | "c": a¶b: 1            | Same settings; only comments or layout differ
+        a.yaml | a: &x 1¶b: *x¶c: &x 2 | a: &x 1¶c: &x 2¶b: *x  | line 2: added c: &x 2; line 3: removed c: &x 2
+        a.yaml | a: {{ .x }}           | a: {{ .y }}            | a: {{ .x }} → {{ .y }}
+        a.yaml | `a: |¶  x=1¶  y=1`    | `a: |¶  x=1¶  y=2`     | line 3: y=1 → y=2
+        .env   | A=1¶B=${A}            | B=${A}¶A=1             | line 1: added B=${A}; line 2: removed B=${A}
+        .env   | A=1¶B=${C}            | B=${C}¶A=1             | Same settings; only their order, comments or layout differ
+        .env   | export A=1¶B=1        | A=1¶B=1                | line 1: export A=1 → A=1
+        a      | [[s]]¶n=1             | [s]¶n=1                | line 1: [[s]] → [s]
+        a      | ok=1¶no=all¶ok=2      | ok=1¶ok=2¶no=all       | line 2: added ok=2; line 3: removed ok=2
+        a.ini  | [s]¶e=A¶e=B¶e=C       | [s]¶e=B¶e=C            | line 2: removed e=A
+        a.ini  | [s]¶e=A¶e=B¶x=1¶y=1   | [s]¶e=A¶e=B¶y=1¶x=2    | s.x: 1 → 2; the order of the fields differs too
+        a.properties | a=1¶a=2         | a=2                    | line 1: removed a=1
+        a.properties | a=1¶#---¶b=2    | a=1¶b=2                | line 2: removed #---
         """)
     void describesSettings(String key, String before, String after, String summary) {
         assertThat(summary(key, before.replace('¶', '\n'), after.replace('¶', '\n')))
@@ -79,6 +96,13 @@ class ChangeTextTest {
                 Key.EMPTY, Bytes.of("{\"host\":\"prod.db\"}"), Bytes.of("{\"host\":\"staging.db\"}"));
 
         assertThat(ChangeText.brief(values, Texts.load())).isEqualTo("host: \"prod.db\" → \"staging.db\"");
+    }
+
+    @Test
+    void briefTextKeepsSomethingOfBothValues() {
+        var values = new ChangeSummaries.Values(Key.of("a.yaml"), Bytes.of("a: !secret abc"), Bytes.of("a: abc"));
+
+        assertThat(ChangeText.brief(values, Texts.load())).isEqualTo("a: !secret \"abc\" → \"abc\"");
     }
 
     @Test

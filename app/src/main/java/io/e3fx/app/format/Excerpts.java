@@ -30,11 +30,21 @@ public final class Excerpts {
     /** The value as compact JSON with few escapes. A container is cut soon after the length of an excerpt. */
     static String of(Setting node) {
         StringBuilder out = new StringBuilder();
-        append(node, out);
+        append(node, out, MAX_CHARS);
         return out.toString();
     }
 
-    private static void append(Setting node, StringBuilder out) {
+    /** The whole value for a table's cell. Outside JSON, the spelling of a container may include comments and other settings. */
+    public static String cell(Setting node) {
+        if (!node.isContainer() || node.syntax() == Syntax.JSON) {
+            return node.text();
+        }
+        StringBuilder out = new StringBuilder();
+        append(node, out, Integer.MAX_VALUE);
+        return out.toString();
+    }
+
+    private static void append(Setting node, StringBuilder out, int maxChars) {
         if (!node.properties().isEmpty()) {
             out.append(visible(node.properties())).append(' ');
         }
@@ -43,10 +53,10 @@ public final class Excerpts {
             return;
         }
         out.append(node.isObject() ? '{' : '[');
-        for (int i = 0; i < node.children().size() && out.length() <= MAX_CHARS; i++) {
+        for (int i = 0; i < node.children().size() && out.length() <= maxChars; i++) {
             Setting child = node.children().get(i);
             out.append(i == 0 ? "" : ", ").append(node.isObject() ? quoted(child.name()) + ": " : "");
-            append(child, out);
+            append(child, out, maxChars);
         }
         out.append(node.isObject() ? '}' : ']');
     }

@@ -1,8 +1,8 @@
 package io.e3fx.app.keys.tree;
 
 import io.e3fx.app.format.ByteKind;
+import io.e3fx.app.format.Excerpts;
 import io.e3fx.app.format.Outline;
-import io.e3fx.app.format.Setting;
 import io.e3fx.client.Bytes;
 import io.e3fx.client.EtcdException;
 import io.e3fx.client.Key;
@@ -71,7 +71,7 @@ record CopiedRows(List<TreeEntry> rows, List<String> fields, InstantSource clock
         } else {
             Optional<Outline> outline = RowSettings.of(entry);
             fields.forEach(path -> cells.add(
-                    outline.flatMap(all -> all.get(path)).map(Setting::text).orElse("")));
+                    outline.flatMap(all -> all.get(path)).map(Excerpts::cell).orElse("")));
         }
         cells.add(Integer.toString(value.size()));
         cells.add(expiration

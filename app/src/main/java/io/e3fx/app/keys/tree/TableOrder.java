@@ -1,5 +1,6 @@
 package io.e3fx.app.keys.tree;
 
+import io.e3fx.app.format.Excerpts;
 import io.e3fx.app.format.JsonEscapes;
 import io.e3fx.app.format.Setting;
 import io.e3fx.client.tree.TreePath;
@@ -40,7 +41,7 @@ public record TableOrder(By by, boolean isDescending) {
         }
 
         static Cell of(Setting field) {
-            String text = field.text();
+            String text = Excerpts.cell(field);
             boolean isNumber = !field.isString()
                     && text.length() <= MAX_DIGITS
                     && (text.startsWith("-") || NaturalOrder.isDigit(text, 0));

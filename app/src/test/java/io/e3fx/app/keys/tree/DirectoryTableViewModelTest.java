@@ -84,6 +84,18 @@ class DirectoryTableViewModelTest {
         assertThat(table.cells(table.listed().get(6))).containsExactly("", "", "", "1", "[1]");
     }
 
+    @Test
+    void cellOfAListHasNeitherCommentsNorOtherSettings() {
+        cluster.put("/d/a.yaml", "s:\n  - a # old\n  - b\n");
+        cluster.put("/d/b.toml", "[[s]]\nn = 1\n[other]\nx = 1\n[[s]]\nn = 2\n");
+        open();
+        table.toggleField("s");
+        sortedBy(new TableOrder.Field("s"));
+
+        assertThat(table.cells(table.listed().get(0))).containsExactly("[\"a\", \"b\"]");
+        assertThat(table.cells(table.listed().get(1))).containsExactly("[{\"n\": 1}, {\"n\": 2}]");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             /a.yaml | ''                       | true

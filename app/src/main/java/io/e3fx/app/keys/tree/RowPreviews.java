@@ -97,10 +97,13 @@ public final class RowPreviews {
      */
     public TreeEntry complete(TreeEntry entry) {
         Optional<TreeEntry> preview = preview(entry);
+        if (preview.filter(TreeEntry::isDirectory).isPresent()) {
+            // The row must go on lacking its value, so that the next load reports the marker.
+            schedule();
+            return entry;
+        }
         long lease = lease(entry);
-        if (needsValue(entry)
-                || leases.isDue(lease)
-                || preview.filter(TreeEntry::isDirectory).isPresent()) {
+        if (needsValue(entry) || leases.isDue(lease)) {
             schedule();
         }
         TreeEntry row = entry.with(

@@ -173,6 +173,22 @@ class RowPreviewsTest {
         assertThat(directories).contains(TreePath.of("/0"));
     }
 
+    /** A view reports its rows as they were completed. */
+    @Test
+    void reportsCachedMarkerWhenItIsListedAgain() {
+        stored = key -> node(key, Optional.of(KeyEntry.MARKER.text()), LISTED, 0);
+        List<TreeEntry> listing = listed(0, _ -> 0).subList(0, 1);
+        show(listing);
+        paused.remove().run();
+        responses.remove().run();
+        directories.clear();
+
+        rows = List.of(previews.complete(listing.getFirst()));
+        previews.tick();
+
+        assertThat(directories).containsExactly(TreePath.of("/0"));
+    }
+
     /** etcd 3.7 omits the lease from a keys-only range. */
     @Test
     void loadsLeaseIdWithPreviewIfListingOmitsLease() {

@@ -195,7 +195,9 @@ public final class EditorViewModel implements ShownEditor {
     /** Moves the draft that the shown key has under its other path here, unless it is being saved. Returns whether it did. */
     private boolean takeOverDraft() {
         EditState now = state.get();
-        boolean showsKey = now instanceof EditState.Viewing(KeyRow _, var _) || now instanceof EditState.Gone;
+        boolean showsKey = now instanceof EditState.Viewing(KeyRow _, var _)
+                || now instanceof EditState.Gone
+                || (now instanceof EditState.Loading(TreePath path) && path.isOwnKey());
         if (!showsKey || isPast) {
             return false;
         }
@@ -302,6 +304,7 @@ public final class EditorViewModel implements ShownEditor {
             return;
         }
         leaveShown();
+        key.filter(next -> isShown(otherPath(next))).ifPresent(next -> keepPlace(otherPath(next), next));
         state.get().path().ifPresent(this::retain);
         show(key);
     }

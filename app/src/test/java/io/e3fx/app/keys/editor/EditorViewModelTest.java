@@ -64,6 +64,30 @@ class EditorViewModelTest {
         assertThat(editor.stateProperty().get().shown().flatMap(KeyNode::value)).contains(Bytes.of("new"));
     }
 
+    /** A search selects the key under its other path as soon as it gains a key below it, also while the user types. */
+    @Test
+    void typingContinuesInPlaceWhenKeyAlsoBecomesADirectory() {
+        Queue<Runnable> work = new ArrayDeque<>();
+        EditorViewModel slow = new EditorViewModel(
+                new LiveReads(keys, new Background(work::add, new FxMailbox(kit.clock(), Runnable::run))),
+                kit.clock(),
+                _ -> Optional.empty());
+        List<TreePath> cursorMoves = new ArrayList<>();
+        slow.setPlaceKeeper((from, to) -> cursorMoves.addAll(List.of(from, to)));
+        TreePath key = keys.put("/k", "old").node().path();
+        slow.select(Optional.of(key));
+        work.remove().run();
+        slow.edit();
+        slow.type(Bytes.of("mine"));
+        keys.put("/k/below", "v");
+
+        slow.select(Optional.of(key.asOwnKey()));
+
+        assertThat(slow.stateProperty().get().typed()).contains(Bytes.of("mine"));
+        assertThat(slow.draftKeys()).containsExactly(key.asOwnKey());
+        assertThat(cursorMoves).containsExactly(key, key.asOwnKey());
+    }
+
     @Test
     void selectingAlreadyKnownDirectorySendsNoRead() {
         KeyNode directory = KeyNodes.directory("/large", 3);

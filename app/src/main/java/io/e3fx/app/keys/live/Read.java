@@ -52,8 +52,9 @@ public record Read<T>(TreePath scope, Call<T> call, Consumer<Response<T>> show, 
      * Why there is nothing to show.
      *
      * @param later the changes in the scope since the read began
+     * @param lacksChanges whether there were more than those
      */
-    public record Failure(EtcdException cause, List<Event> later, Duration took) {}
+    public record Failure(EtcdException cause, List<Event> later, boolean lacksChanges, Duration took) {}
 
     public static Read<Lookup> ofLookup(
             TreePath scope, SimpleCall<Lookup> call, Consumer<Response<Lookup>> show, Consumer<Failure> failed) {

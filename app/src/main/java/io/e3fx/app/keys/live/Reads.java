@@ -126,6 +126,12 @@ public final class Reads {
         return attempt == null ? List.of() : attempt.later(0);
     }
 
+    /** Whether there were more changes than {@link #changesSoFar} holds. */
+    public boolean lacksChanges(TreePath scope) {
+        Attempt<?> attempt = running.get(scope);
+        return attempt != null && attempt.changes.isBehind(0);
+    }
+
     /** Cancels a read, and also its repetition. */
     public void cancel(TreePath scope) {
         remove(scope);
@@ -221,7 +227,7 @@ public final class Reads {
 
         private void failed(EtcdException failure) {
             Duration took = end();
-            read.failed().accept(new Failure(failure, later(0), took));
+            read.failed().accept(new Failure(failure, later(0), changes.isBehind(0), took));
             startWaiting();
         }
 

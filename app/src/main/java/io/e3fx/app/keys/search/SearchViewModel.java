@@ -271,7 +271,7 @@ public final class SearchViewModel implements Follower, AutoCloseable {
                         ended(next, response);
                     }
                 },
-                failure -> end(new State.Failed(failure.cause()), failure.later())));
+                failure -> end(new State.Failed(failure.cause()), failure.later(), failure.lacksChanges())));
     }
 
     private void ended(Search ended, Read.Response<End> response) {
@@ -280,13 +280,13 @@ public final class SearchViewModel implements Follower, AutoCloseable {
         // The names of a lagging member lack changes that the cache has never had.
         names = names.filter(
                 cache -> !response.isBehind() && response.later().stream().allMatch(cache::accept));
-        isOutdated |= response.isBehind();
-        end(new State.Ended(end), response.later());
+        end(new State.Ended(end), response.later(), response.isBehind());
     }
 
     /** Applies the changes that have arrived while the search was running. */
-    private void end(State state, List<Event> later) {
+    private void end(State state, List<Event> later, boolean lacksChanges) {
         progressState = state;
+        isOutdated |= lacksChanges;
         later.forEach(this::apply);
         show(state);
     }
@@ -339,9 +339,10 @@ public final class SearchViewModel implements Follower, AutoCloseable {
     /** Cancels the running search and retains its hits. */
     void stop() {
         List<Event> later = reads.changesSoFar(TreePath.ROOT);
+        boolean lacksChanges = reads.lacksChanges(TreePath.ROOT);
         reads.cancelAll();
         if (progressState instanceof State.Running) {
-            end(new State.Stopped(), later);
+            end(new State.Stopped(), later, lacksChanges);
         }
     }
 

@@ -479,6 +479,24 @@ class SearchViewModelTest {
     }
 
     @Test
+    void stoppedSearchIsOutdatedIfItCouldNotKeepAllChanges() {
+        keys.putMany(5_001, number -> "/other/k" + number, "");
+        Hold response = keys.traffic().holdNextResponse(_ -> true);
+        search(form("/", "needle"));
+        deliverHits();
+        for (int number = 0; number <= 5_000; number++) {
+            watch(keys.delete("/other/k" + number));
+        }
+
+        model.stop();
+        response.release();
+        deliverHits();
+
+        assertThat(model.state()).isEqualTo(new State.Stopped());
+        assertThat(model.resultsProperty().get().isOutdated()).isTrue();
+    }
+
+    @Test
     void reportsInvalidExpression() {
         search(new SearchInput(TreePath.ROOT, "(", Case.EXACT, Kind.EXPRESSION, Place.NAMES, Choices.ANY));
         assertThat(model.state()).isInstanceOf(State.InvalidPattern.class);

@@ -20,6 +20,7 @@ import io.e3fx.launcher.cli.eject.Quoting;
 import io.e3fx.launcher.cli.etcdctl.v3.EmbeddedCommand;
 import io.e3fx.launcher.cli.etcdctl.v3.V2Words;
 import io.e3fx.messages.AlarmRequest;
+import io.e3fx.messages.DefragmentRequest;
 import io.e3fx.messages.MoveLeaderRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -244,6 +245,7 @@ record RunPlanner(Texts texts, RequestSender sender, Supplier<TabAddresses> addr
                         AlarmRequest.newBuilder()
                                 .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
                                 .build());
+            case "defrag" -> new GatewayCall(V3Method.DEFRAGMENT, DefragmentRequest.getDefaultInstance());
             case "move-leader" -> new GatewayCall(V3Method.MOVE_LEADER, MoveLeaderRequest.getDefaultInstance());
             default -> new GatewayCall(dryRun.method(), dryRun.request());
         };

@@ -319,12 +319,12 @@ final class Search implements TreeSink {
     /** Lists a key as a directory, because it was a marker at this mod revision. A newer hit stays. */
     synchronized void noteMarker(TreePath path, long modRevision) {
         noteDirectory(path);
+        if (markers.size() < MAX_DIRECTORIES) {
+            markers.add(path);
+        }
         Hit own = found.get(path.asOwnKey());
         if (own != null && own.modRevision() > modRevision) {
             return;
-        }
-        if (markers.size() < MAX_DIRECTORIES) {
-            markers.add(path);
         }
         if (found.remove(path.asOwnKey()) != null && !query.wantsValues()) {
             found.putIfAbsent(path, Hit.named(path, true, modRevision));

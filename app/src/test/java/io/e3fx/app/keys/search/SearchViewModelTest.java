@@ -497,6 +497,21 @@ class SearchViewModelTest {
     }
 
     @Test
+    void lateEventOfAnOverwrittenMarkerLeavesNoDirectory() {
+        Event marker = keys.put("/needle", "etcdv3_dir_$2H#%gRe3*t");
+        Event value = keys.put("/needle", "1");
+        type("needle");
+
+        watch(marker);
+        watch(value);
+        deliverHits();
+
+        assertThat(model.resultsProperty().get().hits())
+                .extracting(Hit::isDirectory)
+                .containsExactly(false);
+    }
+
+    @Test
     void reportsInvalidExpression() {
         search(new SearchInput(TreePath.ROOT, "(", Case.EXACT, Kind.EXPRESSION, Place.NAMES, Choices.ANY));
         assertThat(model.state()).isInstanceOf(State.InvalidPattern.class);
